@@ -32,12 +32,12 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.function.Executable;
 
 /**
- * Arbitrates between the application and the other instance. That one goes first, may take away what the application has, and may
- * leave it without an answer.
+ * A lease store that decides between the application and the other instance. The other instance has priority, can
+ * revoke the application's leases, and can make the store unavailable to the application.
  */
 final class Arbiter implements LeaseStore, WakeUps {
 
-    /** The name of the locks of leaders. */
+    /** The name of the leadership locks. */
     static final String LEADER = "leader";
 
     private static final Holder OTHER = new Holder(new ProcessId("other-instance", 1), "as the test says");
@@ -49,18 +49,18 @@ final class Arbiter implements LeaseStore, WakeUps {
     private final Errands errands = new Errands();
     private final Monitor monitor;
 
-    // Within the monitor
+    // Guarded by the monitor
     private final Map<Resource, Tenant> tenants = new HashMap<>();
     private final Set<LeaseRelease> waiting = new HashSet<>();
     private final Map<Resource, HeldLock> others = new HashMap<>();
 
-    /** Locks of which the other instance holds only single permits. It holds all permits of its other locks. */
+    /** The locks of which the other instance holds only some permits. It holds all permits of its remaining locks. */
     private final Set<Resource> shared = new HashSet<>();
 
     private long tickets;
     private boolean isSilent;
 
-    /** A lease of the application. */
+    /** A lease held by the application. */
     private static final class Tenant {
 
         final LeaseRequest request;
@@ -78,11 +78,11 @@ final class Arbiter implements LeaseStore, WakeUps {
         Subscription unused = store.subscribe(this::mayBeFree);
     }
 
-    // ---- calls of the application
+    // ---- calls from the application
 
     @Override
     public void acquire(LeaseRequest asked, Consumer<? super AcquireAnswer> reply) {
-        // Without a search, each answer concerns the resource that was asked for
+        // Disable the permit search, so that each response concerns the requested resource
         LeaseRequest request = asked.permit() == null ? asked : asked.only(asked.permit());
         LeaseRelease acquisition = new LeaseRelease(request.resource(), request.ticket());
         Tenant tenant = new Tenant(request, reply);
@@ -105,7 +105,7 @@ final class Arbiter implements LeaseStore, WakeUps {
         });
         reply.accept(answer);
         if (tenant.isOver) {
-            // That may have been said before the application knew of the grant.
+            // The revocation may have been reported before the application knew of the grant.
             reply.accept(TAKEN_AWAY);
         }
     }
@@ -143,7 +143,7 @@ final class Arbiter implements LeaseStore, WakeUps {
     private AcquireAnswer ask(LeaseRequest request) {
         AtomicReference<@Nullable AcquireAnswer> answer = new AtomicReference<>();
         store.acquire(request, answer::set);
-        return Objects.requireNonNull(answer.get(), "answers in the call");
+        return Objects.requireNonNull(answer.get(), "The local store must respond synchronously.");
     }
 
     private @Nullable HeldLock wholeLockOf(Resource permit) {
@@ -156,12 +156,12 @@ final class Arbiter implements LeaseStore, WakeUps {
     }
 
     private static Throwable silence() {
-        return new IllegalStateException("the test has cut the application off");
+        return new IllegalStateException("the test has disconnected the application from the store");
     }
 
-    // ---- calls of the other instance
+    // ---- calls from the other instance
 
-    /** Once the application has given it back. */
+    /** Acquires the lock once the application has released it. */
     HeldLock hold(Resource resource) {
         return take(resource, true, () -> {
             awaitReleaseOf(resource);
@@ -169,7 +169,7 @@ final class Arbiter implements LeaseStore, WakeUps {
         });
     }
 
-    /** Once the application has given back all permits of the lock. */
+    /** Acquires the permits once the application has released all permits of the lock. */
     void holdPermits(Resource lock, int count) {
         List<Resource> permits = Permits.first(count, lock);
         releaseAll(lock);
@@ -182,21 +182,16 @@ final class Arbiter implements LeaseStore, WakeUps {
 
     private void awaitReleaseOf(Resource lock) {
         if (!monitor.await(() -> tenants.keySet().stream().noneMatch(Permits.of(lock)))) {
-            throw new IllegalStateException("The application has the lock " + lock
-                    + " and does not give it back, so the other instance cannot hold it."
-                    + " Let it hold the lock before the application wants it, or take it away.");
+            throw new IllegalStateException("The application holds the lock " + lock + " and does not release it, so the other instance cannot hold it." + " Let the other instance hold the lock before the application requests it, or take it away.");
         }
     }
 
-    /** Once the application has it. */
+    /** Takes the lock away once the application holds it. */
     HeldLock takeAway(Resource resource) {
         return take(resource, true, () -> {
             if (!monitor.await(
                     () -> tenants.keySet().stream().anyMatch(Permits.of(resource)) || wholeLockOf(resource) != null)) {
-                throw new IllegalStateException("The application does not have the lock " + resource
-                        + ", so the other instance cannot take it away. The application has "
-                        + TakenLocks.inWords(tenants.keySet())
-                        + ". Take it away while the method runs: in something that it calls, or on another thread.");
+                throw new IllegalStateException("The application does not hold the lock " + resource + ", so the other instance cannot take it away. The application holds " + TakenLocks.inWords(tenants.keySet()) + ". Take it away while the method runs: from code that the method calls, or on another" + " thread.");
             }
             shared.remove(resource);
         });
@@ -229,7 +224,7 @@ final class Arbiter implements LeaseStore, WakeUps {
     }
 
     private HeldLock claim(Resource resource, List<Tenant> losers, boolean isKept) {
-        // Earlier than all that the application has: it is the next one.
+        // This ticket is earlier than all of the application's tickets, so it is served next.
         Ticket ticket = new Ticket(++tickets, OTHER.process());
         LeaseRequest request = new LeaseRequest(resource, ticket, LockOptions.LONGEST, OTHER, time.now());
         AcquireAnswer answer = ask(request);
@@ -241,20 +236,20 @@ final class Arbiter implements LeaseStore, WakeUps {
             FencingToken token = new FencingToken(granted.tokenBase() * FencingToken.BLOCK);
             return new HeldLock(resource, ticket, token, isKept, this);
         }
-        throw new IllegalStateException("The other instance was not given the lock " + resource + ": " + answer);
+        throw new IllegalStateException("The other instance could not acquire the lock " + resource + ": " + answer);
     }
 
     void release(HeldLock held) {
         if (monitor.within(() -> others.remove(held.resource, held))) {
             store.release(held.resource, held.ticket, released -> {});
-            // The store does not know the waiters for its further permits
+            // The store does not know the waiters for the lock's other permits
             monitor.within(this::wanted).stream()
                     .filter(Permits.of(held.resource))
                     .forEach(this::mayBeFree);
         }
     }
 
-    /** Gives back a lock, and all its permits. */
+    /** Releases a lock and all its permits. */
     void releaseAll(Resource lock) {
         monitor.within(() -> List.copyOf(others.values())).stream()
                 .filter(held -> Permits.of(lock).test(held.resource))
@@ -262,7 +257,7 @@ final class Arbiter implements LeaseStore, WakeUps {
         monitor.change(() -> shared.remove(lock));
     }
 
-    /** Gives the lock back when the application waits for it, after a last deed. */
+    /** Releases the lock as soon as the application waits for it, after running a final action. */
     void lend(HeldLock held, Executable last) {
         monitor.change(() -> {
             held.isKept = false;
@@ -287,7 +282,7 @@ final class Arbiter implements LeaseStore, WakeUps {
         }
     }
 
-    /** From now on the application gets no answer. */
+    /** Makes the store unavailable to the application. */
     void fallSilent() {
         monitor.change(() -> isSilent = true);
     }
@@ -301,7 +296,7 @@ final class Arbiter implements LeaseStore, WakeUps {
         wanted.forEach(this::mayBeFree);
     }
 
-    /** Gives back what the other instance has, and waits for what it still does. */
+    /** Releases all locks of the other instance, and waits for its running tasks. */
     void end() {
         monitor.within(() -> List.copyOf(others.values())).forEach(this::release);
         monitor.change(shared::clear);
@@ -310,7 +305,10 @@ final class Arbiter implements LeaseStore, WakeUps {
 
     // ---- queries
 
-    /** Whether the application would wait for longer than the test lets it. Waits for leadership block no caller, and do not count. */
+    /**
+     * Returns whether the application would wait for a lock that the test will not release. Waits for leadership block
+     * no caller, and are not counted.
+     */
     boolean isWaitInVain(Resource resource, int permits) {
         return monitor.within(() -> {
             if (shared.contains(resource)) {

@@ -25,7 +25,7 @@ final class Errands {
                 task -> new Thread(task, "other-instance").start()));
     }
 
-    /** Waits for those that still run. */
+    /** Waits for the tasks that are still running. */
     void end() {
         List<AssertionError> failures = new ArrayList<>();
         for (CompletableFuture<Void> errand = begun.poll(); errand != null; errand = begun.poll()) {
@@ -34,7 +34,7 @@ final class Errands {
                         .join();
             } catch (CompletionException failed) {
                 failures.add(new AssertionError(
-                        "What the other instance did when it was asked for a lock has failed: " + failed.getCause(),
+                        "The action that the other instance ran before releasing a requested lock has" + " failed: " + failed.getCause(),
                         failed.getCause()));
             }
         }

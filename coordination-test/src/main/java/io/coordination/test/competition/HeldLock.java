@@ -6,7 +6,7 @@ import io.coordination.lock.Ticket;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.function.Executable;
 
-/** A lock that the other instance has, until it releases it or the test ends. */
+/** A lock that the other instance holds until it releases the lock or the test ends. */
 public final class HeldLock {
 
     final Resource resource;
@@ -14,14 +14,18 @@ public final class HeldLock {
     private final FencingToken token;
     private final Arbiter arbiter;
 
-    // Within the monitor of the arbiter
+    // Guarded by the monitor of the lease store
     boolean isKept;
 
-    /** Runs before the lock goes to the waiting application; null if the application has to go on waiting. */
+    /** Runs before the lock is passed to the waiting application; null if the application must keep waiting. */
     @Nullable
     Executable lastDeed;
 
-    /** @param isKept whether the application is told at once that it would wait in vain */
+    /**
+     * Creates a held lock.
+     *
+     * @param isKept whether the application's requests fail immediately instead of waiting
+     */
     HeldLock(Resource resource, Ticket ticket, FencingToken token, boolean isKept, Arbiter arbiter) {
         this.resource = resource;
         this.ticket = ticket;
@@ -30,21 +34,21 @@ public final class HeldLock {
         this.arbiter = arbiter;
     }
 
-    /** {@return the fencing token of the other instance: larger than any that the application had before} */
+    /** {@return the fencing token of the other instance, which is higher than any earlier token of the application} */
     public FencingToken token() {
         return token;
     }
 
-    /** Has the application wait when it wants the lock, and get it then. */
+    /** Makes the application wait when it requests the lock, and then releases the lock to it. */
     public void untilAsked() {
         untilAsked(() -> {});
     }
 
     /**
-     * As {@link #untilAsked()}, but the other instance does something first: what the application looked at before it had the lock is
-     * out of date then.
+     * Like {@link #untilAsked()}, but the other instance first runs an action. Use it to make data stale that the
+     * application read before it acquired the lock.
      *
-     * @param last runs once, on a thread of its own; what it throws fails the test
+     * @param last runs once on a separate thread; an exception from it fails the test
      */
     public void untilAsked(Executable last) {
         arbiter.lend(this, last);

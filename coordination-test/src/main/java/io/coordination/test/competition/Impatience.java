@@ -10,7 +10,10 @@ import java.lang.reflect.Proxy;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps tests from waiting: a caller that cannot get its lock is refused at once, instead of after the configured wait. */
+/**
+ * Keeps tests from waiting: a caller that cannot get its lock is rejected immediately, instead of after the configured
+ * wait.
+ */
 final class Impatience implements InvocationHandler {
 
     private final DistributedLockManager locks;
@@ -31,7 +34,7 @@ final class Impatience implements InvocationHandler {
     @Override
     public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments) throws Throwable {
         if (method.isDefault() && !method.getName().equals("permits")) {
-            // These call others, with the options that apply.
+            // Default methods delegate to other methods, passing the options that apply.
             return InvocationHandler.invokeDefault(proxy, method, arguments);
         }
         if (arguments != null) {

@@ -7,7 +7,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Lets one thread at a time look and change something, and wait for a moment until others have changed it. */
+/** Lets one thread at a time read and change shared state, and wait briefly for other threads to change it. */
 final class Monitor {
 
     /** A longer wait means that something is wrong. */
@@ -38,7 +38,7 @@ final class Monitor {
         });
     }
 
-    /** Says whether it has become so. */
+    /** Waits for a condition, and returns whether it was met before the timeout. */
     boolean await(BooleanSupplier isSo) {
         return within(() -> {
             long left = patience.toNanos();

@@ -14,18 +14,19 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.function.Executable;
 
 /**
- * Another instance of the application under test, which competes with it as the test says. See {@link WithOtherInstance}.
+ * Another instance of the application under test, which competes with it under the control of the test. See
+ * {@link WithOtherInstance}.
  *
  * <pre>{@code
- * other.holds("seat", 12);                  // the application is told that it is busy
+ * other.holds("seat", 12);                  // the application finds the lock busy
  * other.holds("seat", 12).untilAsked();     // the application waits, and gets it
  * other.takesAway("seat", 12);              // the application loses its lease
- * other.leads("expiry");                    // the application does not
- * other.disconnects();                      // nothing answers the application
+ * other.leads("expiry");                    // the application is not the leader
+ * other.disconnects();                      // the store is unavailable
  * other.assertLocked("seat", 12, () -> counter.sell(12));
  * }</pre>
  *
- * <p>Each effect is complete when the method returns. Keys are compared by their text. Threads: any.
+ * <p>Each effect is complete when the method returns. Keys are compared by their string form. Thread-safe.
  */
 public final class OtherInstance {
 
@@ -34,7 +35,11 @@ public final class OtherInstance {
     private final Supplier<@Nullable InstanceCoordinator> coordinator;
     private final Set<String> led = ConcurrentHashMap.newKeySet();
 
-    /** @param coordinator that of the application; null if it is not known */
+    /**
+     * Creates the other instance.
+     *
+     * @param coordinator supplies the application's coordinator, or null if it is not known
+     */
     OtherInstance(Arbiter arbiter, TakenLocks taken, Supplier<@Nullable InstanceCoordinator> coordinator) {
         this.arbiter = arbiter;
         this.taken = taken;
@@ -44,18 +49,18 @@ public final class OtherInstance {
     // ---- locks
 
     /**
-     * As {@link #holds(String, Object)}, for a lock without a key.
+     * Like {@link #holds(String, Object)}, for a lock without a key.
      *
-     * @param name that of the lock
-     * @return what it has, to be given back
+     * @param name the lock name
+     * @return the held lock
      */
     public HeldLock holds(String name) {
         return holds(name, "");
     }
 
     /**
-     * Takes a lock, with all its permits. Callers in the application are refused at once, instead of after the configured wait. With {@link
-     * HeldLock#untilAsked()} they wait.
+     * Acquires a lock, including all its permits. Callers in the application are rejected immediately, instead of after
+     * the configured wait. Use {@link HeldLock#untilAsked()} to make them wait.
      *
      * @throws IllegalStateException if the application holds the lock, and does not release it
      */
@@ -64,7 +69,8 @@ public final class OtherInstance {
     }
 
     /**
-     * Holds so many permits of a lock from now on, until {@link #releases(String, Object)}. The key of a lock without one is the empty text.
+     * Holds the given number of permits of a lock until {@link #releases(String, Object)} is called. For a lock without
+     * a key, pass an empty string as the key.
      *
      * @throws IllegalStateException if the application holds a permit, and does not release it
      */
@@ -73,37 +79,37 @@ public final class OtherInstance {
     }
 
     /**
-     * As {@link #releases(String, Object)}, for a lock without a key.
+     * Like {@link #releases(String, Object)}, for a lock without a key.
      *
-     * @param name that of the lock
+     * @param name the lock name
      */
     public void releases(String name) {
         releases(name, "");
     }
 
     /**
-     * Gives a lock back. Does nothing if it has it no more.
+     * Releases a lock. Does nothing if the other instance no longer holds it.
      *
-     * @param name that of the lock
-     * @param key which one of this name
+     * @param name the lock name
+     * @param key the lock key
      */
     public void releases(String name, Object key) {
         arbiter.releaseAll(Resource.of(name, key.toString()));
     }
 
     /**
-     * As {@link #takesAway(String, Object)}, for a lock without a key.
+     * Like {@link #takesAway(String, Object)}, for a lock without a key.
      *
-     * @param name that of the lock
-     * @return what it has, to be given back
+     * @param name the lock name
+     * @return the held lock
      */
     public HeldLock takesAway(String name) {
         return takesAway(name, "");
     }
 
     /**
-     * Takes a lock away from the application, as after a pause longer than its lease. The holder is told of the loss.
-     * Call it while the locked method runs.
+     * Takes a lock away from the application, as would happen after a pause longer than its lease. The holder is
+     * notified of the loss. Call it while the locked method is running.
      *
      * @throws IllegalStateException if the application does not hold the lock
      */
@@ -114,9 +120,9 @@ public final class OtherInstance {
     // ---- elections
 
     /**
-     * Leads a group. If the application did, that is over.
+     * Makes the other instance the leader of a group. If the application was the leader, it loses leadership.
      *
-     * @param group one of those of the application
+     * @param group one of the application's groups
      * @throws IllegalArgumentException if the application belongs to no such group
      */
     public void leads(String group) {
@@ -129,9 +135,10 @@ public final class OtherInstance {
     }
 
     /**
-     * Does not lead a group any more, if it ever did: the application does, where it may.
+     * Gives up the leadership of a group, if the other instance has it. The application then becomes the leader if it
+     * is allowed to.
      *
-     * @param group one of those of the application
+     * @param group one of the application's groups
      */
     public void stepsDown(String group) {
         releases(Arbiter.LEADER, leadership(group).key());
@@ -159,8 +166,7 @@ public final class OtherInstance {
         InstanceCoordinator.Subscription watching = coordinator.watch(listener);
         try {
             if (!elected.await(Monitor.PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
-                throw new IllegalStateException("The other instance leads \"" + group
-                        + "\" no more, and the application does not take over: " + coordinator.status(group));
+                throw new IllegalStateException("The other instance no longer leads \"" + group + "\", but the application has not taken over: " + coordinator.status(group));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -172,14 +178,14 @@ public final class OtherInstance {
     // ---- links
 
     /**
-     * Cuts the application off from the store. Callers that want a lock fail at once. Held leases stay until they expire
-     * or are taken away.
+     * Disconnects the application from the store. Callers that request a lock fail immediately. Held leases remain
+     * until they expire or are taken away.
      */
     public void disconnects() {
         arbiter.fallSilent();
     }
 
-    /** Ends {@link #disconnects()}. */
+    /** Reconnects the application after {@link #disconnects()}. */
     public void reconnects() {
         arbiter.speakAgain();
     }
@@ -187,41 +193,43 @@ public final class OtherInstance {
     // ---- assertions
 
     /**
-     * As {@link #assertLocked(String, Object, Executable)}, for a lock without a key.
+     * Like {@link #assertLocked(String, Object, Executable)}, for a lock without a key.
      *
-     * @param name that of the lock
-     * @param call what it throws is thrown, if it was locked
+     * @param name the lock name
+     * @param call the code to run; its exception is rethrown if the assertion holds
      */
     public void assertLocked(String name, Executable call) {
         assertLocked(name, "", call);
     }
 
     /**
-     * Calls something, and asserts that it takes a lock, does not lose it, and gives it back. Waits for no stage that the call returns.
-     * To see that a certain step is done under the lock, see {@link #assertLocked(String, Object)}.
+     * Runs a call, and asserts that it acquires a lock, does not lose it, and releases it. Does not wait for a stage
+     * that the call returns. To verify that a specific step runs under the lock, use {@link #assertLocked(String,
+     * Object)}.
      *
-     * @param name that of the lock
-     * @param key which one of this name
-     * @param call what it throws is thrown, if it was locked
+     * @param name the lock name
+     * @param key the lock key
+     * @param call the code to run; its exception is rethrown if the assertion holds
      */
     public void assertLocked(String name, Object key, Executable call) {
         taken.verify(Resource.of(name, key.toString()), call);
     }
 
     /**
-     * As {@link #assertLocked(String, Object)}, for a lock without a key.
+     * Like {@link #assertLocked(String, Object)}, for a lock without a key.
      *
-     * @param name that of the lock
+     * @param name the lock name
      */
     public void assertLocked(String name) {
         assertLocked(name, "");
     }
 
     /**
-     * Asserts that the application has a lock now. To be called in something that a method calls, to see that it is locked there.
+     * Asserts that the application currently holds a lock. Call it from code that the method under test invokes, to
+     * verify that the lock is held at that point.
      *
-     * @param name that of the lock
-     * @param key which one of this name
+     * @param name the lock name
+     * @param key the lock key
      */
     public void assertLocked(String name, Object key) {
         Resource expected = Resource.of(name, key.toString());
@@ -232,7 +240,7 @@ public final class OtherInstance {
         }
     }
 
-    /** The end of a test. */
+    /** Resets the other instance at the end of a test. */
     void leaves() {
         reconnects();
         Set.copyOf(led).forEach(this::stepsDown);

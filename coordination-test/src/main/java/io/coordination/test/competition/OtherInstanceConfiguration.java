@@ -11,7 +11,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Primary;
 import org.springframework.test.context.junit.jupiter.SpringExtension;
 
-/** The beans that an application under test gets. Only loaded with Spring. */
+/** The beans that are added to an application under test. Loaded only if Spring is present. */
 @Configuration(proxyBeanMethods = false)
 class OtherInstanceConfiguration {
 
@@ -19,7 +19,7 @@ class OtherInstanceConfiguration {
         return SpringExtension.getApplicationContext(test).getBean(OtherInstance.class);
     }
 
-    /** Replaces what the configuration says. */
+    /** Replaces the configured lease store. */
     @Bean
     @Primary
     Arbiter otherInstanceArbiter() {
@@ -37,7 +37,7 @@ class OtherInstanceConfiguration {
             TakenLocks taken,
             ObjectProvider<InstanceCoordinator> coordinators,
             ConfigurableApplicationContext application) {
-        // A test may close its application before the other instance leaves.
+        // A test may close its application before the other instance is reset.
         return new OtherInstance(arbiter, taken, () -> application.isActive() ? coordinators.getIfUnique() : null);
     }
 

@@ -13,10 +13,13 @@ import org.springframework.test.context.ContextCustomizerFactory;
 import org.springframework.test.context.MergedContextConfiguration;
 import org.springframework.test.context.TestContextAnnotationUtils;
 
-/** Brings the other instance into an application under test. Equal to all others, so that tests share their application. */
+/**
+ * Adds the other instance to an application under test. All customizers of this type are equal, so that tests can share
+ * their application context.
+ */
 record OtherInstanceCustomizer() implements ContextCustomizer {
 
-    /** For tests that want it. Made by Spring, as {@code spring.factories} says. */
+    /** Creates the customizer for annotated tests. Registered in {@code spring.factories}. */
     static final class Factory implements ContextCustomizerFactory {
 
         @Override
@@ -30,7 +33,7 @@ record OtherInstanceCustomizer() implements ContextCustomizer {
 
     @Override
     public void customizeContext(ConfigurableApplicationContext context, MergedContextConfiguration configuration) {
-        // Those that are listed for production are not there.
+        // The instances listed for production do not exist in a test.
         context.getEnvironment()
                 .getPropertySources()
                 .addFirst(new MapPropertySource("otherInstance", Map.of("coordination.peers.enabled", false)));

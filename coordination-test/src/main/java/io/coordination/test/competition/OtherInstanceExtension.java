@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.platform.commons.support.AnnotationSupport;
 
-/** Has the other instance compete with what is tested, and leave when the test ends. */
+/** Lets the other instance compete with the code under test, and resets it when the test ends. */
 final class OtherInstanceExtension implements BeforeEachCallback, AfterEachCallback, ParameterResolver {
 
     private static final Namespace NAMESPACE = Namespace.create(OtherInstanceExtension.class);
@@ -32,7 +32,10 @@ final class OtherInstanceExtension implements BeforeEachCallback, AfterEachCallb
         participant(OtherInstance.class, context).leaves();
     }
 
-    /** In a test with Spring, constructors and annotated parameters are left to it, as is everything but the other instance. */
+    /**
+     * In a Spring test, Spring resolves constructor parameters, annotated parameters, and all types except the other
+     * instance.
+     */
     @Override
     public boolean supportsParameter(ParameterContext parameterContext, ExtensionContext context) {
         Parameter parameter = parameterContext.getParameter();
@@ -51,7 +54,10 @@ final class OtherInstanceExtension implements BeforeEachCallback, AfterEachCallb
         return participant(parameter.getParameter().getType(), context);
     }
 
-    /** One for each test, unless its class had one before; one for each application context with Spring. */
+    /**
+     * Returns one object per test, unless the test class already has one. With Spring, there is one per application
+     * context.
+     */
     private static <T> T participant(Class<T> type, ExtensionContext context) {
         Store store = context.getStore(NAMESPACE);
         if (store.get(OtherInstance.class) == null) {
@@ -66,7 +72,7 @@ final class OtherInstanceExtension implements BeforeEachCallback, AfterEachCallb
                         .observer(taken)
                         .build();
                 store.put(OtherInstance.class, new OtherInstance(arbiter, taken, () -> null));
-                // Closed with the store.
+                // Closed together with the extension store.
                 store.put(DistributedLockManager.class, Impatience.with(locks, arbiter));
             }
         }

@@ -7,19 +7,19 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/** Relates the resources of permits to their lock, where only a resource is known. */
+/** Maps the resources of permits to their lock, for cases in which only a resource is known. */
 final class Permits {
 
     private static final Pattern NUMBER = Pattern.compile(Pattern.quote(Permit.SEPARATOR) + "[1-9]\\d{0,2}$");
 
     private Permits() {}
 
-    /** The resource itself, unless it is a permit with a number above zero. */
+    /** Returns the lock of a permit whose number is above zero, or else the resource itself. */
     static Resource lockOf(Resource resource) {
         return Resource.of(resource.name(), NUMBER.matcher(resource.key()).replaceFirst(""));
     }
 
-    /** Whether the resource is this lock, or one of its permits. */
+    /** Returns a predicate that matches the given lock and its permits. */
     static Predicate<Resource> of(Resource lock) {
         return resource -> resource.equals(lock) || lockOf(resource).equals(lock);
     }

@@ -13,12 +13,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.function.Executable;
 
-/** Records the locks that the application has taken, and how they ended. */
+/** Records the locks that the application has acquired, and how their leases ended. */
 final class TakenLocks implements LockObserver {
 
     private final Monitor monitor;
 
-    /** Since the last test. */
+    /** The acquisitions since the previous test ended. */
     private final List<Taken> all = new ArrayList<>();
 
     private static final class Taken {
@@ -46,7 +46,7 @@ final class TakenLocks implements LockObserver {
     @Override
     public void ended(EndedLease ended) {
         monitor.change(() -> {
-            // Most are short: it is among the last ones.
+            // Search backwards, because most leases are short and so are among the latest.
             for (int i = all.size() - 1; i >= 0; i--) {
                 Taken taken = all.get(i);
                 if (taken.resource.equals(ended.resource()) && taken.token.equals(ended.token())) {
@@ -62,7 +62,7 @@ final class TakenLocks implements LockObserver {
         monitor.change(all::clear);
     }
 
-    /** Calls something, and fails unless it takes a lock, keeps it, and gives it back. */
+    /** Runs a call, and fails unless it acquires a lock, keeps it, and releases it. */
     void verify(Resource resource, Executable call) {
         int before = monitor.within(all::size);
         Throwable failure = null;
@@ -80,7 +80,7 @@ final class TakenLocks implements LockObserver {
         }
     }
 
-    /** Tests that expect something checked see it as such. */
+    /** Rethrows a failure unwrapped, so that tests can expect checked exceptions. */
     @SuppressWarnings("unchecked")
     private static <X extends Throwable> X asItIs(Throwable failure) throws X {
         throw (X) failure;
@@ -94,9 +94,7 @@ final class TakenLocks implements LockObserver {
                 return "Expected the call to take the lock " + expected + ", but it took " + instead(expected, before);
             }
             if (!isOver) {
-                return "Expected the call to give the lock " + expected
-                        + " back, but the application still has it. A lock ends with its method, with the stage that this"
-                        + " returns, or with the transaction that runs already: wait for that within the call.";
+                return "Expected the call to release the lock " + expected + ", but the application still holds it. A lock is released when its method returns," + " when the returned stage completes, or when an enclosing transaction ends: wait for" + " that within the call.";
             }
             return taken.stream()
                     .filter(each -> each.loss != null)
@@ -110,13 +108,13 @@ final class TakenLocks implements LockObserver {
     private String instead(Resource expected, int before) {
         if (all.subList(0, before).stream()
                 .anyMatch(taken -> Permits.of(expected).test(taken.resource) && !taken.isOver)) {
-            return "none: the application has it since before the call.";
+            return "none: the application already held it before the call.";
         }
         List<Resource> others = all.subList(before, all.size()).stream()
                 .map(taken -> taken.resource)
                 .toList();
         return others.isEmpty()
-                ? "none. An annotated method takes its lock when it is called on a bean of the application, from outside of it."
+                ? "none. An annotated method takes its lock only when it is called on a bean of the" + " application, from outside that bean."
                 : inWords(others) + ".";
     }
 

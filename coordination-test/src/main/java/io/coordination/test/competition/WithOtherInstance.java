@@ -10,7 +10,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
- * Gives the tests of a class an {@link OtherInstance}, as a parameter of their methods.
+ * Provides an {@link OtherInstance} as a parameter to the test methods of a class.
  *
  * <pre>{@code
  * @SpringBootTest
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * class OrderTests {
  *
  *     @Test
- *     void anOrderThatAnotherInstanceShipsIsLeftAlone(@Autowired Orders orders, OtherInstance other) {
+ *     void lockedOrderIsNotShipped(@Autowired Orders orders, OtherInstance other) {
  *         other.holds("order", 17);
  *
  *         assertThatThrownBy(() -> orders.ship(17)).isInstanceOf(LockNotAcquiredException.class);
@@ -26,11 +26,12 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * }
  * }</pre>
  *
- * <p>With Spring, locks of the application are then arbitrated within the test, whatever its configuration says, and it opens no links to instances that are
- * listed there. The other instance is a bean as well. Without Spring, what is tested is to be given the {@code DistributedLockManager} that comes as a parameter
- * too.
+ * <p>With Spring, the application's locks are decided within the test regardless of its configuration, and it opens no
+ * links to the instances listed there. The other instance is also available as a bean. Without Spring, pass the
+ * {@code DistributedLockManager}, which is also provided as a parameter, to the code under test.
  *
- * <p>After each test all that the other instance has is given back. Tests of such classes do not run at the same time.
+ * <p>After each test, the other instance releases everything that it holds. Tests of annotated classes do not run
+ * concurrently.
  */
 @Documented
 @Inherited

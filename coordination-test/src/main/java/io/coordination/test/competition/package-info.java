@@ -1,4 +1,6 @@
-/** For tests of applications: another instance that competes with the one under test, and does what the test says. */
+/**
+ * Test support for applications: another instance, controlled by the test, that competes with the instance under test.
+ */
 @NullMarked
 package io.coordination.test.competition;
 

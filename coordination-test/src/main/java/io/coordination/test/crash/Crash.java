@@ -7,7 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** One crash, from its plan to its recovery. Safe for any thread. */
+/** One simulated crash, from its planning to its recovery. Thread-safe. */
 final class Crash {
 
     enum Point {
@@ -23,13 +23,13 @@ final class Crash {
 
     private final AtomicReference<@Nullable String> attempt = new AtomicReference<>();
 
-    /** Whether the polls of recovery must not find the attempt, so that the test decides when it is undone. */
+    /** Whether the attempt is hidden from recovery polls, so that the test decides when it is rolled back. */
     volatile boolean isHidden = true;
 
     /** Whether a recovery has committed its verdict. Before that, all writes come from the crashed owner. */
     volatile boolean isTakenOver;
 
-    /** Completes when the present try to undo the attempt is over: with its problem, or with an empty text. */
+    /** Completes when the current rollback attempt has ended, with its problem or with an empty string. */
     volatile CompletableFuture<String> recovery = new CompletableFuture<>();
 
     Crash(String step, Point point) {
@@ -37,7 +37,7 @@ final class Crash {
         this.point = point;
     }
 
-    /** Returns whether the crash happens now that this intent is committed. */
+    /** Returns whether the crash occurs now that this intent has been committed. */
     boolean strikesAt(Intent intent) {
         if (intent.name().equals(step) || intent.operationId().equals(step)) {
             candidates.add(intent.id());
@@ -45,7 +45,7 @@ final class Crash {
         return point == Point.BEFORE_BODY && strikes(intent.id());
     }
 
-    /** Returns whether the crash happens now that the body of a step has returned. */
+    /** Returns whether the crash occurs now that the body of a step has returned. */
     boolean strikesAfter(String stepId) {
         return point == Point.AFTER_BODY && strikes(stepId);
     }
@@ -54,7 +54,7 @@ final class Crash {
         return candidates.contains(stepId) && attempt.compareAndSet(null, Intent.attemptOf(stepId));
     }
 
-    /** Null until the crash has happened. */
+    /** Returns the id of the crashed attempt, or null until the crash has occurred. */
     @Nullable
     String attempt() {
         return attempt.get();

@@ -10,7 +10,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.test.context.event.AfterTestMethodEvent;
 
-/** The beans that an application under test gets. */
+/** The beans that are added to an application under test. */
 @Configuration(proxyBeanMethods = false)
 class CrashConfiguration {
 

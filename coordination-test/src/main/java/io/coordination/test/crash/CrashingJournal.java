@@ -22,18 +22,21 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the owner of a crashed attempt that it was taken over, and drops its writes. Such an owner commits nothing, begins no step and runs no
- * rollback. So the rows stay as a kill would leave them. Safe for any thread.
+ * Reports to the owner of a crashed attempt that it has been taken over, and drops its writes. Such an owner commits
+ * nothing, begins no step and runs no rollback, so the rows stay as a kill would leave them. Thread-safe.
  */
 final class CrashingJournal implements Journal {
 
     private final Journal journal;
     private final Supplier<AtomicOperationExecutor> executor;
 
-    /** By attempt. They are never removed, as an owner may write after the end of its test. */
+    /** The crashes by attempt. They are never removed, because an owner may still write after its test has ended. */
     private final Map<String, Crash> crashes = new ConcurrentHashMap<>();
 
-    /** By id. An owner that was taken over copies its steps to have them undone again, which a dead one does not. */
+    /**
+     * The dropped copies by id. An owner that was taken over copies its steps to have them rolled back again, which a
+     * dead owner would not do.
+     */
     private final Map<String, Intent> droppedCopies = new ConcurrentHashMap<>();
 
     private volatile @Nullable Crash planned;
@@ -47,7 +50,7 @@ final class CrashingJournal implements Journal {
         planned = crash;
     }
 
-    /** Deletes the rows of an attempt without its rollbacks. */
+    /** Deletes the rows of an attempt without running its rollbacks. */
     void discard(String attempt) {
         journal.write(journal.steps(attempt).stream()
                 .map(step -> new Change(step.intent(), Change.Kind.DELETE))
@@ -82,7 +85,7 @@ final class CrashingJournal implements Journal {
         Crash crash = planned;
         if (crash != null && holder.equals(intent.id()) && crash.strikesAt(intent)) {
             strike(crash, intent.id());
-            // A nested step reads the root next, and learns of the takeover there
+            // A nested step reads the root next, and detects the takeover there
             if (intent.isRoot()) {
                 throw failure(crash);
             }
@@ -90,7 +93,7 @@ final class CrashingJournal implements Journal {
         return holder;
     }
 
-    /** Whether the success of a step must not be written. */
+    /** Returns whether the success of a step must not be written. */
     private boolean isCrashedAt(End success) {
         Crash crash = planned;
         if (crash != null && crash.strikesAfter(success.stepId())) {
@@ -158,7 +161,10 @@ final class CrashingJournal implements Journal {
         return isReplaced;
     }
 
-    /** A recovery runs as an operation, and has its key and its locks until that is over. */
+    /**
+     * Reports the outcome once the recovery has ended. A recovery runs as an operation, which holds its key and locks
+     * until it ends.
+     */
     private void report(String rootId, String problem) {
         Crash crash = crashOf(rootId);
         if (crash != null) {

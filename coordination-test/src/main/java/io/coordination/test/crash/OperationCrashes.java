@@ -20,10 +20,12 @@ import org.junit.jupiter.api.function.Executable;
  * crashes.recover();                                     // refunded, with the arguments from the journal
  * }</pre>
  *
- * <p>After the crash, the operation commits no transaction, begins no durable step and runs no durable rollback. Its thread gets an exception, so
- * {@code catch} and {@code finally} blocks still run. A crashed operation that is not undone by the end of the test is deleted from the journal.
+ * <p>After the crash, the operation commits no transaction, begins no durable step and runs no durable rollback. Its
+ * thread gets an exception, so
+ * {@code catch} and {@code finally} blocks still run. A crashed operation that is not undone by the end of the test is
+ * deleted from the journal.
  *
- * <p>Threads: one at a time. The operation may run on any.
+ * <p>Call this class from one thread at a time. The operation may run on any thread.
  */
 public final class OperationCrashes {
 
@@ -39,17 +41,20 @@ public final class OperationCrashes {
     }
 
     /**
-     * Runs a call, and crashes its operation when a step is in the journal, but the body of that step has not begun.
+     * Runs a call, and crashes its operation when a step has been written to the journal but its body has not started.
      *
-     * @param step the name or the id of a durable operation, outermost or nested; the first one that matches crashes
-     * @param call must await asynchronous work; the exception that it gets from the crash is ignored
+     * @param step the name or id of a durable operation, either outermost or nested; the first match crashes
+     * @param call the code to run, which must await any asynchronous work; the exception caused by the crash is ignored
      * @throws AssertionError if the call does not reach that point
      */
     public void crashBefore(String step, Executable call) {
         crash(new Crash(step, Crash.Point.BEFORE_BODY), call);
     }
 
-    /** As {@link #crashBefore}, when the body of the step has returned, but neither its success nor its transaction is committed. */
+    /**
+     * Like {@link #crashBefore}, but crashes when the body of the step has returned and neither its success nor its
+     * transaction has been committed.
+     */
     public void crashAfter(String step, Executable call) {
         crash(new Crash(step, Crash.Point.AFTER_BODY), call);
     }
@@ -61,8 +66,7 @@ public final class OperationCrashes {
         }
         if (journal.get().transaction() != null) {
             throw new IllegalStateException(
-                    "The test must not crash an operation within its own transaction, as the operation"
-                            + " ends only with it. Remove @Transactional from the test, or begin the transaction within the call.");
+                    "The test must not crash an operation within its own transaction, because the" + " operation ends only when that transaction does." + " Remove @Transactional from the test, or begin the transaction within the call.");
         }
         Throwable failure = null;
         journal.get().plan(crash);
@@ -83,10 +87,10 @@ public final class OperationCrashes {
     }
 
     /**
-     * Undoes the crashed operations from the journal, without waiting for a lease. Returns when their rollbacks have run, and their ids and locks are
-     * free.
+     * Rolls back the crashed operations from the journal, without waiting for a lease to expire. Returns when their
+     * rollbacks have run, and their ids and locks are free.
      *
-     * @throws AssertionError if a rollback fails, or they take more than 30 s; another call tries again at once
+     * @throws AssertionError if a rollback fails or takes more than 30 s; calling this method again retries immediately
      */
     public void recover() {
         for (Crash crash : List.copyOf(open)) {
@@ -95,11 +99,11 @@ public final class OperationCrashes {
                 boolean unused = operations.retry(Objects.requireNonNull(crash.attempt()));
             }
             crash.isHidden = false;
-            // Polls at once
+            // Triggers an immediate poll
             operations.startRecovery();
             String problem = await(crash);
             if (!problem.isEmpty()) {
-                throw new AssertionError("The operation that crashed " + crash + " is not undone. " + problem);
+                throw new AssertionError("The operation that crashed " + crash + " was not undone. " + problem);
             }
             open.remove(crash);
         }

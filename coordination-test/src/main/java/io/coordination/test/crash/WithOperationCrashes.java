@@ -9,7 +9,10 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.springframework.context.annotation.Import;
 
-/** Adds the bean {@link OperationCrashes} to the application of a {@code @SpringBootTest}. Tests of such classes do not run at the same time. */
+/**
+ * Adds an {@link OperationCrashes} bean to the application context of a {@code @SpringBootTest}. Tests of annotated
+ * classes do not run concurrently.
+ */
 @Documented
 @Inherited
 @Target(ElementType.TYPE)

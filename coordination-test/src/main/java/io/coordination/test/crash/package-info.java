@@ -1,4 +1,4 @@
-/** For tests of applications: crashes a durable operation at a chosen step, and recovers it. */
+/** Test support for applications: crashes a durable operation at a chosen step, and recovers it. */
 @NullMarked
 package io.coordination.test.crash;
 

@@ -5,8 +5,8 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 
 /**
- * Hands out free ports, each once. They lie below Linux's ephemeral ports, so the port of an instance stays free
- * while it is down. Each process has its own range.
+ * Hands out free ports, each only once. They are below Linux's ephemeral range, so the port of an instance stays free
+ * while the instance is down. Each process has its own range.
  */
 public final class Ports {
 
@@ -14,21 +14,24 @@ public final class Ports {
     private static final int LAST = 32_000;
     private static final int RANGE = 200;
 
-    /** Listens at the first port of the range until the process ends, which tells other processes that the range is taken. */
+    /**
+     * Listens on the first port of the range until the process ends, which signals to other processes that the range is
+     * taken.
+     */
     private static final ServerSocket CLAIM = claim();
 
     private int next;
 
     /**
-     * Ports from some number on.
+     * Creates a sequence of ports.
      *
-     * @param start where to begin in the range of this process
+     * @param start the offset at which to start in this process's range
      */
     public Ports(long start) {
         next = (int) Math.floorMod(start, (long) RANGE);
     }
 
-    /** {@return a port that is free now} */
+    /** {@return a port that is currently free} */
     public int next() {
         for (int tried = 1; tried < RANGE; tried++) {
             next = next % (RANGE - 1) + 1;

@@ -14,8 +14,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.IntSupplier;
 
 /**
- * A TCP proxy between a process and one that it dials. It can be cut, or fall silent. Data that is under way during
- * silence arrives after healing, as with retransmission. Safe for any thread.
+ * A TCP proxy between a process and a process that it connects to. It can cut connections, or silently hold back
+ * traffic. Data that is in flight during a silence arrives after healing, as it would with retransmission. Thread-safe.
  */
 public final class Wire implements AutoCloseable {
 
@@ -32,16 +32,16 @@ public final class Wire implements AutoCloseable {
     private volatile Duration delay = Duration.ZERO;
 
     /**
-     * A wire that passes everything on.
+     * Creates a proxy that forwards all traffic.
      *
-     * @param port where it listens; 0 for a free one
-     * @param target where on this machine it passes things on to
+     * @param port the port to listen on; 0 for a free port
+     * @param target the local port to forward to
      */
     public Wire(int port, int target) {
         this(port, () -> target);
     }
 
-    /** A wire that asks for the port of each connection, as a load balancer does. */
+    /** Creates a proxy that looks up the target port for each connection, like a load balancer. */
     public Wire(int port, IntSupplier target) {
         this.target = target;
         try {
@@ -52,12 +52,12 @@ public final class Wire implements AutoCloseable {
         start("accept", this::accept);
     }
 
-    /** {@return where it listens} */
+    /** {@return the port on which this proxy listens} */
     public int port() {
         return server.getLocalPort();
     }
 
-    /** Closes what is open, and whatever is opened until it is healed. */
+    /** Closes all open connections, and any new ones until {@link #heal} is called. */
     public void cut() {
         lock.lock();
         try {
@@ -71,10 +71,10 @@ public final class Wire implements AutoCloseable {
     }
 
     /**
-     * Lets nothing through, and tells neither end.
+     * Holds back traffic without notifying either end.
      *
-     * @param there whether what the dialer says gets lost
-     * @param back whether the answers do
+     * @param there whether to hold back data from the connecting side
+     * @param back whether to hold back data to the connecting side
      */
     public void silence(boolean there, boolean back) {
         lock.lock();
@@ -87,12 +87,12 @@ public final class Wire implements AutoCloseable {
         }
     }
 
-    /** Holds data back for this time in each direction, as a distant server does. */
+    /** Delays data by the given time in each direction, to simulate a distant server. */
     public void delay(Duration eachWay) {
         delay = eachWay;
     }
 
-    /** Passes everything on again. */
+    /** Resumes forwarding all traffic. */
     public void heal() {
         lock.lock();
         try {
@@ -153,7 +153,7 @@ public final class Wire implements AutoCloseable {
                 read = from.getInputStream().read(buffer);
             }
         } catch (IOException oneEndHasGone) {
-            // The other one hears of it as soon as anything gets through
+            // The other end notices the closed connection only once traffic flows again
             mayPass(there, to);
         } finally {
             remove(from);
@@ -161,7 +161,7 @@ public final class Wire implements AutoCloseable {
         }
     }
 
-    /** Waits while it is silent; false when the connection was closed. */
+    /** Blocks while this direction is silenced. Returns false if the connection was closed. */
     private boolean mayPass(boolean there, Socket socket) {
         lock.lock();
         try {

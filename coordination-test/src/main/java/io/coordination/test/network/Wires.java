@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A {@link Wire} for each pair of processes, and each direction of dialing. Threads: any. */
+/** One {@link Wire} for each pair of processes and each direction of connecting. Thread-safe. */
 public final class Wires implements AutoCloseable {
 
     private record Way(String from, String to) {}
@@ -13,10 +13,10 @@ public final class Wires implements AutoCloseable {
     private final Map<Way, Wire> all = new HashMap<>();
 
     /**
-     * A wire for each direction between each two nodes.
+     * Creates a wire in each direction between every two instances.
      *
-     * @param ports where each node listens, by its name
-     * @param free where the ports in between come from
+     * @param ports the port on which each instance listens, by name
+     * @param free the source of the proxies' ports
      */
     public Wires(Map<String, Integer> ports, Ports free) {
         ports.keySet()
@@ -28,10 +28,10 @@ public final class Wires implements AutoCloseable {
     }
 
     /**
-     * {@return where a node dials another}
+     * {@return the port through which one instance connects to another}
      *
-     * @param from the name of the one that dials
-     * @param to the name of the other one
+     * @param from the name of the connecting instance
+     * @param to the name of the target instance
      */
     public int port(String from, String to) {
         Wire wire = all.get(new Way(from, to));
@@ -42,20 +42,20 @@ public final class Wires implements AutoCloseable {
     }
 
     /**
-     * Closes the links between two nodes, and each new one, until it is healed.
+     * Closes the links between two instances, and any new ones until {@link #heal} is called.
      *
-     * @param one its name
-     * @param other its name
+     * @param one the name of one instance
+     * @param other the name of the other instance
      */
     public void cut(String one, String other) {
         between(one, other).forEach(Wire::cut);
     }
 
     /**
-     * Nothing said by {@code from} reaches {@code to}; what is said the other way does.
+     * Holds back all traffic from {@code from} to {@code to}. Traffic in the other direction still flows.
      *
-     * @param from who is not heard
-     * @param to by whom
+     * @param from the name of the sending instance
+     * @param to the name of the receiving instance
      */
     public void silence(String from, String to) {
         all.forEach((way, wire) -> {
@@ -68,9 +68,9 @@ public final class Wires implements AutoCloseable {
     }
 
     /**
-     * A black hole: nothing reaches the node, and nothing comes from it.
+     * Holds back all traffic to and from an instance, like a black hole.
      *
-     * @param node its name
+     * @param node the name of the instance
      */
     public void silence(String node) {
         all.forEach((way, wire) -> {

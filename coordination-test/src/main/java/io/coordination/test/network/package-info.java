@@ -1,4 +1,4 @@
-/** Faults between real processes on one machine: links that are cut, or silent. */
+/** Network faults between real processes on one machine: links that are cut, or that silently hold back traffic. */
 @NullMarked
 package io.coordination.test.network;
 

@@ -3,7 +3,7 @@ package io.coordination.test.simulation;
 import java.util.Comparator;
 import java.util.PriorityQueue;
 
-/** Future events by time. Events of the same time keep the order in which they were planned. */
+/** Future events, ordered by time. Events with the same time keep the order in which they were scheduled. */
 final class Agenda {
 
     private final PriorityQueue<Planned> planned =
@@ -11,7 +11,7 @@ final class Agenda {
     private long now;
     private long numbers;
 
-    /** Nanoseconds of true time, which no process can read. */
+    /** Returns the true time in nanoseconds, which no simulated process can read. */
     long now() {
         return now;
     }
@@ -20,7 +20,7 @@ final class Agenda {
         planned.add(new Planned(now + Math.max(0, nanos), numbers++, action));
     }
 
-    /** Lets the next thing happen unless it is later than {@code end}; says whether it did. */
+    /** Runs the next event unless it is later than {@code end}. Returns whether an event ran. */
     boolean next(long end) {
         Planned next = planned.peek();
         if (next == null || next.at > end) {

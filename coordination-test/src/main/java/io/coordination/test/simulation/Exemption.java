@@ -3,11 +3,11 @@ package io.coordination.test.simulation;
 import java.util.Arrays;
 
 /**
- * Faults that the guarantees exclude. After one, two processes may consider their leases valid, or tokens may fall.
- * The fenced register is still checked.
+ * Faults that the guarantees exclude. After such a fault, two processes may consider their leases valid, or tokens may
+ * decrease. The fenced register is still checked.
  */
 enum Exemption {
-    /** Clock rates are further apart than one per cent from the true one. */
+    /** A clock rate deviates from true time by more than one percent. */
     CLOCK_RATES(true, false) {
         @Override
         boolean holds(Happened happened) {
@@ -15,7 +15,9 @@ enum Exemption {
         }
     },
 
-    /** Wall clocks are further apart than agreed on, and a voter has forgotten its floors without a data directory. */
+    /**
+     * Wall clocks differ by more than the configured limit, and a voter without a data directory has lost its floors.
+     */
     WALL_CLOCKS(false, true) {
         @Override
         boolean holds(Happened happened) {
@@ -23,7 +25,10 @@ enum Exemption {
         }
     },
 
-    /** The monotonic clock of a suspended machine stood still, and its wall clock was set back: nothing tells how long it was. */
+    /**
+     * The monotonic clock of a suspended machine stopped and its wall clock was set back, so the length of the
+     * suspension cannot be detected.
+     */
     BOTH_CLOCKS_LIE(true, false) {
         @Override
         boolean holds(Happened happened) {
@@ -31,7 +36,7 @@ enum Exemption {
         }
     },
 
-    /** Two live processes of one voter. */
+    /** Two processes of the same voter are running. */
     TWO_LIVE_PROCESSES(true, true) {
         @Override
         boolean holds(Happened happened) {
@@ -39,7 +44,7 @@ enum Exemption {
         }
     },
 
-    /** A cold start that an earlier process of a voter has survived. */
+    /** An earlier process of a voter has survived a cold start. */
     FRESH_WITH_SURVIVOR(true, true) {
         @Override
         boolean holds(Happened happened) {
@@ -57,7 +62,7 @@ enum Exemption {
 
     abstract boolean holds(Happened happened);
 
-    /** The faults of one run. */
+    /** The faults that occurred in one run. */
     static final class Happened {
         boolean rateBeyondOnePercent;
         boolean wallClocksTooFarApart;

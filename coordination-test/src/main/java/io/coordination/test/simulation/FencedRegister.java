@@ -4,7 +4,7 @@ import io.coordination.lock.Lease;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A resource that refuses a token lower than one it has accepted. Each holder writes to it, also long after its lease
+ * A resource that rejects a token lower than one it has accepted. Each holder writes to it, even long after its lease
  * has ended.
  */
 final class FencedRegister {
@@ -12,7 +12,7 @@ final class FencedRegister {
     private long highest = Long.MIN_VALUE;
     private @Nullable Lease writer;
 
-    /** Whether the write was accepted. */
+    /** Returns whether the write was accepted. */
     boolean write(Lease lease) {
         long token = lease.token().value();
         if (token < highest) {
@@ -21,7 +21,7 @@ final class FencedRegister {
         Lease before = writer;
         if (token == highest && before != null && !isSame(before, lease)) {
             throw new SimulationViolation(
-                    "a fenced register accepts writes of two leases with one token: " + before + " and " + lease);
+                    "a fenced register accepted writes from two leases with the same token: " + before + " and " + lease);
         }
         highest = token;
         writer = lease;

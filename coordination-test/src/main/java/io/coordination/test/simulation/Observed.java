@@ -13,12 +13,15 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the history of the callers: one holder at a time, tokens that rise with the grants, one lease for each token
- * in the fenced register, and linearizability.
+ * Checks the history that the callers observe: one holder at a time, tokens that increase with each grant, one lease
+ * per token in the fenced register, and linearizability.
  */
 final class Observed {
 
-    /** Of what clocks differ by: a request later than another by more may not go before it, unless something goes wrong. */
+    /**
+     * The maximum clock difference. Unless a fault occurs, a request that is later than another by more than this must
+     * not be served first.
+     */
     private static final long CLOCKS_APART = 1_000_000_000L;
 
     final Exemption.Happened happened = new Exemption.Happened();
@@ -62,7 +65,7 @@ final class Observed {
 
     void granted(SimulatedProcess process, Lease lease, long asked) {
         count("grants");
-        log("%s has %s", process, lease);
+        log("%s acquires %s", process, lease);
         history(lease.resource()).granted(lease.token(), asked, agenda.now());
         List<Lease> leases = held.get(process);
         if (leases != null) {
@@ -82,7 +85,7 @@ final class Observed {
         }
     }
 
-    /** A lease that was lost before is not released by closing it: its outcome stays open. */
+    /** Closing a lease that was already lost does not release it, so its outcome stays open in the history. */
     void close(Lease lease) {
         boolean isHeld = lease.state() == LeaseState.HELD || lease.state() == LeaseState.AT_RISK;
         lease.close();
@@ -98,10 +101,10 @@ final class Observed {
         count(accepted ? "writes" : "writes fenced off");
     }
 
-    void violated(String what) {
+    void violated(String message) {
         // A callback cannot throw, as its caller would catch the exception
         if (violation == null) {
-            violation = what;
+            violation = message;
         }
     }
 
@@ -167,10 +170,10 @@ final class Observed {
         counts.merge(what, 1, Integer::sum);
     }
 
-    void log(String format, @Nullable Object... what) {
+    void log(String format, @Nullable Object... arguments) {
         if (trace != null) {
             trace.append(String.format("%,12d ms  ", agenda.now() / 1_000_000))
-                    .append(String.format(format, what))
+                    .append(String.format(format, arguments))
                     .append('\n');
         }
     }

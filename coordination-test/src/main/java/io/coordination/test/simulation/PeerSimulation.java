@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.SplittableRandom;
 
 /**
- * Runs managers on voters under all kinds of faults. Then the faults stop, and all waiters must be served. One seed
- * decides everything. {@link Observed} checks each event.
+ * Runs lock managers on voters under all kinds of faults. The faults then stop, and all waiters must be served. The
+ * seed determines the entire run. {@link Observed} checks each event.
  */
 public final class PeerSimulation {
 
@@ -17,10 +17,10 @@ public final class PeerSimulation {
     private static final long GRANT = SimulatedNodes.GRANT;
     private static final long FAULTY_TIME = 40 * GRANT;
 
-    /** Everybody, one after another, with the leases of the dead running out before. */
+    /** Enough time to serve all waiters in turn, after the leases of dead processes have expired. */
     private static final long HEALED_TIME = 60 * GRANT;
 
-    /** Voters keep unused records for up to four times the difference of clocks, after the lease has expired. */
+    /** Voters retain unused records for up to four times the clock difference after the lease has expired. */
     private static final long DRAINED_TIME = 4 * GRANT;
 
     private static final List<Resource> RESOURCES = List.of(Resource.named("report"), Resource.of("seat", "1"));
@@ -35,10 +35,10 @@ public final class PeerSimulation {
     private int unserved;
 
     /**
-     * A simulation that has not run.
+     * Creates a simulation.
      *
-     * @param seed decides everything
-     * @param traced whether {@link #trace} is kept
+     * @param seed determines the entire run
+     * @param traced whether to record a {@link #trace}
      */
     public PeerSimulation(long seed, boolean traced) {
         this.random = new SplittableRandom(seed);
@@ -52,7 +52,10 @@ public final class PeerSimulation {
         this.faults = new SimulatedFaults(agenda, random.split(), setting, network, nodes, observed);
     }
 
-    /** Runs to the end; throws a {@link SimulationViolation} at the event after which something did not hold. */
+    /**
+     * Runs the simulation to its end. Throws a {@link SimulationViolation} at the first event that violates an
+     * invariant.
+     */
     public void run() {
         nodes.names.forEach(nodes::start);
         faults.begin();
@@ -61,14 +64,14 @@ public final class PeerSimulation {
         observed.finish();
     }
 
-    /** {@return how often what happened} */
+    /** {@return the number of occurrences of each kind of event} */
     public Map<String, Integer> counts() {
         observed.counts.put("messages", (int) network.messages());
         observed.counts.put("simulated seconds", (int) (agenda.now() / (1_000 * MILLIS)));
         return observed.counts;
     }
 
-    /** {@return what happened, as text; empty unless it was to be traced} */
+    /** {@return a textual trace of the events; empty unless tracing was enabled} */
     public String trace() {
         return observed.trace();
     }
@@ -96,8 +99,7 @@ public final class PeerSimulation {
             observed.check();
         }
         if (unserved > 0) {
-            throw new SimulationViolation(unserved + " were not served within " + HEALED_TIME / GRANT
-                    + " lease lengths after the faults had stopped");
+            throw new SimulationViolation(unserved + " waiters were not served within " + HEALED_TIME / GRANT + " lease lengths after the faults had stopped");
         }
         until(agenda.now() + DRAINED_TIME);
         nodes.running.values().forEach(PeerSimulation::requireNothingLeft);
@@ -105,12 +107,11 @@ public final class PeerSimulation {
 
     private static void requireNothingLeft(SimulatedProcess process) {
         if (!process.locks.locks().isEmpty() || process.member.claims() > 0 || process.member.records() > 0) {
-            throw new SimulationViolation(process + " has something left: " + process.locks.locks() + ", "
-                    + process.member.claims() + " claims, " + process.member.records() + " records");
+            throw new SimulationViolation(process + " has leftover state: " + process.locks.locks() + ", " + process.member.claims() + " claims, " + process.member.records() + " records");
         }
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // what goes wrong in the stage is kept, and thrown by the check
+    @SuppressWarnings("FutureReturnValueIgnored") // a failure in the stage is recorded, and thrown by the next check
     private void serveOnce(SimulatedProcess process, Resource resource) {
         LockOptions patient = LockOptions.defaults()
                 .withLease(Duration.ofNanos(GRANT))
@@ -136,7 +137,7 @@ public final class PeerSimulation {
         agenda.in(random.nextInt(3_000) * MILLIS, () -> process.machine.act(() -> want(process)));
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // what goes wrong in the stage is kept, and thrown by the check
+    @SuppressWarnings("FutureReturnValueIgnored") // a failure in the stage is recorded, and thrown by the next check
     private void want(SimulatedProcess process) {
         if (healed) {
             return;
@@ -145,7 +146,7 @@ public final class PeerSimulation {
         LockOptions options = LockOptions.defaults()
                 .withLease(Duration.ofNanos(GRANT + random.nextInt(2) * GRANT))
                 .withWaitAtMost(Duration.ofMillis(random.nextInt(4) == 0 ? 0 : random.nextInt(20_000)));
-        observed.log("%s wants %s", process, resource);
+        observed.log("%s requests %s", process, resource);
         long asked = agenda.now();
         observed.waits(process, resource);
         process.locks.acquireAsync(resource, options).whenComplete((lease, refused) -> {
@@ -157,7 +158,7 @@ public final class PeerSimulation {
             } else {
                 observed.granted(process, lease, asked);
                 long work = random.nextInt(6) == 0 ? random.nextInt(6_000) : random.nextInt(300);
-                // One of the writes may come when the lease has ended long ago.
+                // One of the writes may come long after the lease has ended.
                 for (int i = 0; i < 2; i++) {
                     agenda.in(
                             random.nextLong(2 * work + 1) * MILLIS,

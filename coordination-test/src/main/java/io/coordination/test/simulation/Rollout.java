@@ -10,7 +10,9 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 
-/** The list of voters that all members are to know, and which one each was started with. One voter comes or goes at a time. */
+/**
+ * The target list of voters, and the list that each instance was started with. One voter is added or removed at a time.
+ */
 final class Rollout {
 
     private static final int FEWEST = 3;
@@ -40,7 +42,7 @@ final class Rollout {
         return list;
     }
 
-    /** The previous list of voters, while a change is under way. */
+    /** Returns the previous list of voters while a change is in progress. */
     List<String> previousOf(List<String> list) {
         return list.equals(voters) ? previous : list;
     }
@@ -49,7 +51,10 @@ final class Rollout {
         return running.stream().allMatch(process -> knows(process.group) && process.member.state() == PeerState.READY);
     }
 
-    /** The list before is taken out of the settings: who starts from now on may read again. */
+    /**
+     * Removes the previous list from the settings, so that instances that start from now on may recover by reading
+     * again.
+     */
     void settle() {
         previous = voters;
     }

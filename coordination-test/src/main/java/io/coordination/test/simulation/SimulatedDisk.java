@@ -4,7 +4,10 @@ import io.coordination.peer.TokenCeiling;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** The data directory of one node. It outlives processes; what a process is writing when it dies is lost. */
+/**
+ * The data directory of one instance. It outlives processes, but a write that is in progress when a process dies is
+ * lost.
+ */
 final class SimulatedDisk {
 
     private static final long WRITING = 3_000_000;
@@ -16,7 +19,7 @@ final class SimulatedDisk {
         this.agenda = agenda;
     }
 
-    /** As one process of the node sees it. */
+    /** Returns the view that one process of the instance has of this disk. */
     TokenCeiling of(SimulatedMachine machine) {
         return new TokenCeiling() {
             @Override

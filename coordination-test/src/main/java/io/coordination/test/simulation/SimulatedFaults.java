@@ -99,7 +99,7 @@ final class SimulatedFaults {
         }
     }
 
-    /** A member without a vote may run twice: its processes are different owners. A voter may not. */
+    /** A worker may run twice, because its processes are different owners. A voter may not. */
     private void startTwice(String node, @Nullable SimulatedProcess process) {
         boolean injected =
                 setting.injects(Exemption.TWO_LIVE_PROCESSES) || setting.injects(Exemption.FRESH_WITH_SURVIVOR);
@@ -110,7 +110,7 @@ final class SimulatedFaults {
         }
         observed.count("started twice");
         observed.happened.twoLiveProcessesOfAVoter |= process.group.voters().contains(node);
-        observed.log("%s runs on while another process of its node starts", process);
+        observed.log("%s keeps running while another process with its node id starts", process);
         nodes.older.put(node, process);
         nodes.start(node);
         agenda.in(SimulatedNodes.GRANT + random.nextLong(4 * SimulatedNodes.GRANT), () -> {
@@ -134,7 +134,7 @@ final class SimulatedFaults {
         process.machine.stop();
         agenda.in(length, () -> {
             if (!process.machine.canAct() && nodes.running.get(process.id.nodeId()) == process) {
-                observed.log("%s goes on", process);
+                observed.log("%s resumes", process);
                 process.machine.resume(suspended ? length : 0);
             }
         });
@@ -142,7 +142,7 @@ final class SimulatedFaults {
 
     private void cutOneWay(String from, String to) {
         observed.count("one-way cuts");
-        observed.log("%s does not reach %s", from, to);
+        observed.log("%s cannot reach %s", from, to);
         network.cut(from, to);
         agenda.in(random.nextLong(3 * SimulatedNodes.GRANT), () -> network.mend(from, to));
     }

@@ -6,7 +6,10 @@ import io.coordination.time.TimeSource;
 import java.util.ArrayDeque;
 import java.util.Queue;
 
-/** The clocks and the timer of one process. Its tasks wait while it is paused or suspended, and never run after its death. */
+/**
+ * The clocks and the timer of one process. Its tasks wait while the process is paused or suspended, and never run after
+ * it has died.
+ */
 final class SimulatedMachine implements TimeSource, Scheduler {
 
     private static final long WALL_START_MICROS = 1_700_000_000_000_000L;
@@ -23,8 +26,10 @@ final class SimulatedMachine implements TimeSource, Scheduler {
     private boolean dead;
 
     /**
-     * @param rate how many nanoseconds of its monotonic clock pass in one of true time
-     * @param wallOffsetMicros by how much its wall clock, which is kept in step with others, is ahead
+     * Creates a machine.
+     *
+     * @param rate the nanoseconds that pass on its monotonic clock per nanosecond of true time
+     * @param wallOffsetMicros how far its wall clock, which is synchronized with the others, is ahead
      */
     SimulatedMachine(Agenda agenda, double rate, long wallOffsetMicros) {
         this.agenda = agenda;
@@ -47,7 +52,7 @@ final class SimulatedMachine implements TimeSource, Scheduler {
         return () -> cancelled[0] = true;
     }
 
-    /** Runs it now, or when the process can act again; never if it is dead. */
+    /** Runs the action now, or when the process resumes. Never runs it if the process is dead. */
     void act(Runnable action) {
         if (stopped) {
             deferred.add(action);
@@ -56,12 +61,12 @@ final class SimulatedMachine implements TimeSource, Scheduler {
         }
     }
 
-    /** It cannot act, as when a garbage collection stops it; its clocks go on. */
+    /** Pauses the process, as a garbage collection would. Its clocks keep running. */
     void stop() {
         stopped = true;
     }
 
-    /** It can act again; as of a machine that was suspended, its monotonic clock may have stood still meanwhile. */
+    /** Resumes the process. If the machine was suspended, its monotonic clock may have been stopped in the meantime. */
     void resume(long stoodStillNanos) {
         suspendedNanos += stoodStillNanos;
         stoodStillAt = stoodStillNanos > 0 ? agenda.now() : stoodStillAt;
@@ -76,12 +81,12 @@ final class SimulatedMachine implements TimeSource, Scheduler {
         wallOffsetMicros = micros;
     }
 
-    /** Whether its monotonic clock has stood still lately. */
+    /** Returns whether the monotonic clock was stopped within the given time. */
     boolean hasStoodStill(long within) {
         return agenda.now() - stoodStillAt < within;
     }
 
-    /** Whether its wall clock was set back lately. */
+    /** Returns whether the wall clock was set back within the given time. */
     boolean wasSetBack(long within) {
         return agenda.now() - setBackAt < within;
     }

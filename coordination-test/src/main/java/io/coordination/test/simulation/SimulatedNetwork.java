@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.SplittableRandom;
 
-/** Links between nodes, each direction by itself: delays, losses, doubles, and cuts. */
+/** Simulates the links between instances, with independent delays, losses, duplicates and cuts in each direction. */
 final class SimulatedNetwork {
 
     private static final long MILLIS = 1_000_000;
@@ -38,7 +38,7 @@ final class SimulatedNetwork {
         }
     }
 
-    /** Nothing sent from now on arrives; the other direction is not touched. */
+    /** Drops all messages sent from now on. The other direction is not affected. */
     void cut(String from, String to) {
         link(from, to).cut = true;
     }
@@ -51,7 +51,7 @@ final class SimulatedNetwork {
         link(from, to).slowness = factor;
     }
 
-    /** No faults from now on, and little delay. */
+    /** Ends all faults, and minimizes the delay. */
     void heal() {
         healed = true;
         links.clear();

@@ -15,20 +15,23 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The nodes of a run: which processes run on them, their clocks, and what outlives their crashes. */
+/** The instances of a run: their processes, their clocks, and the state that survives their crashes. */
 final class SimulatedNodes {
 
     static final long GRANT = 2_000_000_000L;
 
-    /** By how much wall clocks differ at most, of the second that is agreed on: the rest is for hybrid clocks that lead. */
+    /**
+     * The maximum difference between wall clocks. The rest of the configured second is left for hybrid clocks that run
+     * ahead.
+     */
     private static final int CLOCKS_APART = 900_000;
 
     final List<String> names = new ArrayList<>();
 
-    /** The newest process of each node. */
+    /** The newest process of each instance. */
     final Map<String, SimulatedProcess> running = new LinkedHashMap<>();
 
-    /** Processes of nodes on which a newer one runs as well. */
+    /** The processes that are still running although their instance has a newer process. */
     final Map<String, SimulatedProcess> older = new LinkedHashMap<>();
 
     private final Agenda agenda;
@@ -41,7 +44,11 @@ final class SimulatedNodes {
     private final Map<String, Long> incarnations = new HashMap<>();
     private final Map<String, SimulatedDisk> disks = new HashMap<>();
 
-    /** @param whenStarted lets a process do what it is there for */
+    /**
+     * Creates the instances.
+     *
+     * @param whenStarted starts the workload of a new process
+     */
     SimulatedNodes(
             Agenda agenda,
             SplittableRandom random,
@@ -71,12 +78,16 @@ final class SimulatedNodes {
 
     // ---- processes
 
-    /** With the list of voters of now, or the one it had. */
+    /** Starts a process with either the current list of voters or its previous list. */
     void start(String node) {
         start(node, random.nextBoolean());
     }
 
-    /** @param rollsOut whether it is given the list of voters of now */
+    /**
+     * Starts a process.
+     *
+     * @param rollsOut whether it gets the current list of voters
+     */
     void start(String node, boolean rollsOut) {
         long incarnation = incarnations.merge(node, 1L, Long::sum);
         List<String> voters = rollout.listFor(node, rollsOut);
@@ -129,7 +140,7 @@ final class SimulatedNodes {
         });
     }
 
-    /** As it is sent between machines. */
+    /** Encodes and decodes the message, as when it is sent between machines. */
     private static Envelope asBytes(Envelope envelope) {
         try {
             return PeerWire.decode(envelope.from(), envelope.to(), PeerWire.encode(envelope));
@@ -138,7 +149,7 @@ final class SimulatedNodes {
         }
     }
 
-    /** Where two processes of a node run, either may have the link. */
+    /** If two processes of an instance are running, either may have the link. */
     private @Nullable SimulatedProcess addressed(Envelope envelope) {
         SimulatedProcess newest = running.get(envelope.to());
         SimulatedProcess other = older.get(envelope.to());
@@ -160,7 +171,10 @@ final class SimulatedNodes {
 
     // ---- the list of voters
 
-    /** Restarts one that does not know the list of now; when all know it and are ready, the list changes. */
+    /**
+     * Restarts a process that does not have the current list. Once all processes have it and are ready, the list may
+     * change.
+     */
     void rollOut() {
         for (SimulatedProcess process : List.copyOf(running.values())) {
             if (!rollout.knows(process.group) && process.machine.canAct()) {
@@ -174,12 +188,12 @@ final class SimulatedNodes {
             if (random.nextBoolean()) {
                 rollout.next(random);
                 observed.count("rollouts");
-                observed.log("voters shall be %s", rollout.voters());
+                observed.log("the voters change to %s", rollout.voters());
             }
         }
     }
 
-    /** One process on each node, which can act and knows the list of now. */
+    /** Leaves each instance with exactly one process, which is not paused and has the current list. */
     void heal() {
         older.values().forEach(this::die);
         older.clear();

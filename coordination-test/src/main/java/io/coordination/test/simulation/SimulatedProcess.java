@@ -10,7 +10,7 @@ import io.coordination.peer.PeerLeaseStoreBuilder;
 import io.coordination.time.HybridClock;
 import java.util.function.Consumer;
 
-/** One process: its machine, its member of the group, and the manager above it. */
+/** One process: its machine, its peer lease store, and the lock manager on top of that store. */
 final class SimulatedProcess {
 
     final ProcessId id;
@@ -19,7 +19,11 @@ final class SimulatedProcess {
     final PeerLeaseStore member;
     final DistributedLockManager locks;
 
-    /** @param how what else its member is made from */
+    /**
+     * Creates and starts a process.
+     *
+     * @param how customizes the builder of its lease store
+     */
     SimulatedProcess(
             ProcessId id,
             PeerGroup group,

@@ -5,17 +5,17 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings of a run, drawn from its seed.
+ * The settings of a run, derived from its seed.
  *
- * @param voters how many vote at the beginning
- * @param workers how many members never vote
- * @param faultsPerGrant how many faults there are in the length of a lease
- * @param loss which part of the messages is lost
- * @param delayMillis how long a message typically takes
- * @param dataDirectories whether voters store a ceiling of their tokens
+ * @param voters the initial number of voters
+ * @param workers the number of instances that never vote
+ * @param faultsPerGrant the number of faults per lease length
+ * @param loss the fraction of messages that is lost
+ * @param delayMillis the typical delay of a message
+ * @param dataDirectories whether voters store a ceiling for their tokens
  * @param rollouts whether the list of voters changes
- * @param fresh whether voters that all start anew vote at once
- * @param injected what is not guaranteed and happens all the same; null in most runs
+ * @param fresh whether voters that all restart may vote immediately
+ * @param injected a fault that the guarantees exclude but that is injected anyway; null in most runs
  */
 record SimulationSetting(
         int voters,

@@ -1,6 +1,6 @@
 package io.coordination.test.simulation;
 
-/** Something that must hold did not. */
+/** Thrown when a simulation violates an invariant. */
 public final class SimulationViolation extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

@@ -1,6 +1,6 @@
 /**
- * Whole processes in one thread and in virtual time, on a network that loses, doubles, delays and cuts: one seed decides
- * everything.
+ * Simulates whole processes on one thread in virtual time, on a network that loses, duplicates, delays and cuts
+ * traffic. The seed determines the entire run.
  */
 @NullMarked
 package io.coordination.test.simulation;
