@@ -149,7 +149,7 @@ final class Observed {
         histories.forEach((resource, history) -> {
             String objection = history.objection();
             if (objection != null) {
-                throw new SimulationViolation("no order explains what callers saw of " + resource + ": " + objection);
+                throw new SimulationViolation("the history of " + resource + " is not linearizable: " + objection);
             }
         });
     }
