@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** What was measured of some subjects under one setting. */
+/** The measurements of several subjects under one setting. */
 public final class Compared {
 
     static final List<String> COLUMNS =
@@ -20,7 +20,7 @@ public final class Compared {
         this.measured = measured;
     }
 
-    /** How much of the throughput of its reference a subject has: the more, the better. */
+    /** Returns a subject's throughput as a fraction of its reference's throughput. Higher is better. */
     public Spread throughput(Subject subject) {
         return Spread.ofPairs(of(reference(subject)).nanos, of(subject).nanos, (theirs, mine) -> theirs / mine);
     }

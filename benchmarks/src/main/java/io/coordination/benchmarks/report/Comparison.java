@@ -4,12 +4,17 @@ import java.util.List;
 import org.openjdk.jmh.runner.RunnerException;
 import org.openjdk.jmh.runner.options.TimeValue;
 
-/** Runs a suite and makes its page: each figure beside its ratio to a reference of the same run. */
+/**
+ * Runs a suite and creates its result page, which shows each figure next to its ratio to a reference from the same run.
+ */
 public final class Comparison {
 
     private final Rounds rounds;
 
-    /** So many rounds, in forks of fifteen iterations of this many milliseconds. */
+    /**
+     * Creates a comparison with the given number of rounds. Each fork runs fifteen iterations of the given duration in
+     * milliseconds.
+     */
     public Comparison(int rounds, long millis) {
         this.rounds = new Rounds(rounds, TimeValue.milliseconds(millis));
     }
@@ -23,12 +28,12 @@ public final class Comparison {
         return page;
     }
 
-    /** Returns today's time, divided by the time with these jars of the product. */
+    /** Returns the time of the current code divided by the time with the given product jars. */
     public Spread timesThatOf(String jars, Subject subject, Setting setting) throws RunnerException {
         return rounds.timesThatOf(jars, subject, setting);
     }
 
-    /** Measures, and adds the table to a page. */
+    /** Measures the subjects and adds the table to a page. */
     public Compared addTo(Page page, List<Subject> subjects, Setting setting) throws RunnerException {
         Compared compared = new Compared(subjects, rounds.measure(subjects, setting));
         page.table(setting.label(), Compared.COLUMNS, compared.rows());

@@ -1,6 +1,6 @@
 package io.coordination.benchmarks.report;
 
-/** The time and the memory of one item among many. */
+/** The time and memory per item, averaged over many items. */
 public record Cost(double micros, double bytes) {
 
     /** A part of the measured work. */
@@ -8,7 +8,7 @@ public record Cost(double micros, double bytes) {
         void run() throws Exception;
     }
 
-    /** The time covers both parts. The memory is the growth of the heap between them. */
+    /** Measures the cost. The time covers both parts, and the memory is the heap growth between them. */
     public static Cost of(int items, Work fill, Work drain) throws Exception {
         long before = Heap.used();
         long nanos = time(fill);

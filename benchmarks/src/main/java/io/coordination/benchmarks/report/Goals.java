@@ -3,7 +3,7 @@ package io.coordination.benchmarks.report;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What was to be reached, beside what was measured. The middle of the rounds counts. */
+/** A table of the goals and the measured values. A goal is judged by the median of the rounds. */
 public final class Goals {
 
     private final List<List<String>> rows = new ArrayList<>();

@@ -2,12 +2,12 @@ package io.coordination.benchmarks.report;
 
 import java.lang.management.ManagementFactory;
 
-/** What is on the heap of this JVM. */
+/** Measures the heap usage of this JVM. */
 public final class Heap {
 
     private Heap() {}
 
-    /** After a collection. */
+    /** Returns the used heap after garbage collection. */
     public static long used() {
         long used = Long.MAX_VALUE;
         for (int i = 0; i < 5; i++) {
@@ -19,11 +19,11 @@ public final class Heap {
         return used;
     }
 
-    /** By how much it has grown, while this was still in use. */
+    /** Returns the heap growth, measured while the given object is still reachable. */
     public static long grownSince(long before, Object keptUntilNow) {
         long grown = used() - before;
         if (keptUntilNow.hashCode() == 0) {
-            System.out.println("Read, so that nothing of it is collected before.");
+            System.out.println("The object was read to keep it from being garbage collected.");
         }
         return grown;
     }

@@ -6,17 +6,17 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Another JVM of the same kind, for what is to be measured in one of its own. */
+/** Starts another JVM of the same kind, for measurements that need their own JVM. */
 public final class Jvm {
 
     private Jvm() {}
 
     /**
-     * Runs the class to its end.
+     * Runs a main class and waits for it to exit.
      *
-     * @param options of the JVM
-     * @return what it printed
-     * @throws IllegalStateException if it did not end well; says what it printed
+     * @param options the JVM options
+     * @return the output of the process
+     * @throws IllegalStateException if the process failed; the message contains its output
      */
     public static String run(String classPath, List<String> options, Class<?> main, String... arguments)
             throws IOException, InterruptedException {
@@ -31,7 +31,7 @@ public final class Jvm {
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         if (process.waitFor() != 0) {
             throw new IllegalStateException(
-                    main.getName() + " " + List.of(arguments) + " ended with " + process.exitValue() + ":\n" + output);
+                    main.getName() + " " + List.of(arguments) + " exited with " + process.exitValue() + ":\n" + output);
         }
         return output;
     }

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.LongStream;
 
-/** How long each of many calls took. Filled by one thread. */
+/** Records the duration of each of many calls. Written by a single thread. */
 public final class Latencies {
 
     private static final double NANOS_PER_MICRO = 1_000;
@@ -27,7 +27,7 @@ public final class Latencies {
         return Arrays.stream(nanos, 0, count);
     }
 
-    /** Of all together, in microseconds, below which so much of them lies. */
+    /** Returns the given quantile of the combined latencies, in microseconds. */
     public static double micros(List<Latencies> parts, double share) {
         long[] sorted = parts.stream().flatMapToLong(Latencies::all).sorted().toArray();
         return sorted[(int) Math.min(sorted.length - 1L, Math.round(share * sorted.length))] / NANOS_PER_MICRO;

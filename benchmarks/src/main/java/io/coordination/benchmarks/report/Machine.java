@@ -10,7 +10,7 @@ import org.springframework.boot.SpringBootVersion;
 import org.springframework.core.SpringVersion;
 import org.springframework.integration.support.locks.LockRegistry;
 
-/** On what something was measured. */
+/** Describes the machine and the library versions used for a measurement. */
 public final class Machine {
 
     private Machine() {}
@@ -35,7 +35,7 @@ public final class Machine {
         }
     }
 
-    /** From the name of the jar: not all say it in their manifest. */
+    /** Reads the version from the name of the jar, because not all libraries declare it in their manifest. */
     public static String version(Class<?> type) {
         String jar = type.getProtectionDomain().getCodeSource().getLocation().getPath();
         return jar.replaceAll(".*-(\\d[^/]*)\\.jar", "$1");

@@ -8,7 +8,7 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
 
-/** A page of results in Markdown, which says on what it was measured. */
+/** A Markdown page of results that starts with a description of the machine. */
 public final class Page {
 
     private final StringBuilder text = new StringBuilder();
@@ -30,7 +30,7 @@ public final class Page {
         items.forEach(item -> text.append("* ").append(item).append('\n'));
     }
 
-    /** The first column is text, the others are figures. */
+    /** Adds a table whose first column is text and whose other columns are numbers. */
     public void table(String heading, List<String> columns, List<List<String>> rows) {
         text.append("\n## ").append(heading).append("\n\n");
         row(columns);
@@ -42,7 +42,7 @@ public final class Page {
         text.append("| ").append(String.join(" | ", cells)).append(" |\n");
     }
 
-    /** Prints the page and keeps it as a file. */
+    /** Prints the page and writes it to a file. */
     public void writeTo(Path file) {
         System.out.println(text);
         try {

@@ -18,12 +18,14 @@ import org.openjdk.jmh.runner.options.TimeValue;
 import org.openjdk.jmh.runner.options.VerboseMode;
 
 /**
- * Measures subjects in turns: one fork of each, then the next round, so that a machine that grows slower or faster does so for
- * all of them.
+ * Measures subjects in interleaved rounds, with one fork per subject in each round, so that a change in the speed of
+ * the machine affects all of them equally.
  */
 final class Rounds {
 
-    /** What several threads do together is compiled later: after five iterations two threads were still ten times as slow. */
+    /**
+     * Multithreaded code takes longer to get compiled: after five iterations, two threads were still ten times slower.
+     */
     private static final int WARM_UP = 10;
 
     private static final String CLASS_PATH = "java.class.path";
@@ -36,7 +38,7 @@ final class Rounds {
         this.iteration = iteration;
     }
 
-    /** What was measured of each subject, in nanoseconds and bytes for one operation. */
+    /** Returns the measurements for each subject, in nanoseconds and bytes per operation. */
     Map<Subject, Measured> measure(List<Subject> subjects, Setting setting) throws RunnerException {
         Map<Subject, Measured> all = new HashMap<>();
         for (int round = 0; round < rounds; round++) {
@@ -55,17 +57,17 @@ final class Rounds {
         return all;
     }
 
-    /** Today's time, divided by the time with these jars first on the class path. */
+    /** Returns the time of the current code divided by the time with the given jars first on the class path. */
     Spread timesThatOf(String jars, Subject subject, Setting setting) throws RunnerException {
         List<Double> ratios = new ArrayList<>();
-        // JMH gives its forks the class path of this property
+        // JMH uses this property as the class path of its forks
         String own = System.getProperty(CLASS_PATH);
         for (int round = 0; round < rounds; round++) {
             double today = fork(subject, setting).getPrimaryResult().getScore();
             System.setProperty(CLASS_PATH, jars + File.pathSeparator + own);
             try {
                 double other = fork(subject, setting).getPrimaryResult().getScore();
-                System.out.printf("%s, round %d: %.0f ns beside %.0f ns%n", subject.label(), round + 1, today, other);
+                System.out.printf("%s, round %d: %.0f ns versus %.0f ns%n", subject.label(), round + 1, today, other);
                 ratios.add(today / other);
             } finally {
                 System.setProperty(CLASS_PATH, own);
@@ -92,7 +94,7 @@ final class Rounds {
         }
         Collection<RunResult> results = new Runner(options.build()).run();
         if (results.size() != 1) {
-            throw new IllegalStateException("Not one benchmark but " + results.size() + " are called " + subject);
+            throw new IllegalStateException("Expected exactly one benchmark named " + subject + ", but found " + results.size());
         }
         return results.iterator().next();
     }

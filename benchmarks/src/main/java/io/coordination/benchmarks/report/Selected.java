@@ -5,12 +5,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/** Reads the environment variables that limit a benchmark. */
+/** Reads the environment variables that restrict a benchmark. */
 public final class Selected {
 
     private Selected() {}
 
-    /** The constants that a variable lists with commas; all if it is not set. */
+    /** Returns the constants listed in a comma-separated variable, or all constants if it is not set. */
     public static <E extends Enum<E>> Set<E> of(Map<String, String> environment, String variable, Class<E> type) {
         String names = environment.getOrDefault(variable, "");
         Set<E> all = EnumSet.allOf(type);
@@ -22,8 +22,7 @@ public final class Selected {
             selected.add(all.stream()
                     .filter(value -> value.name().equalsIgnoreCase(name.strip()))
                     .findFirst()
-                    .orElseThrow(() -> new IllegalArgumentException(variable + " must list some of "
-                            + all.toString().toLowerCase(Locale.ROOT) + ", but has \"" + name + "\".")));
+                    .orElseThrow(() -> new IllegalArgumentException(variable + " must contain only values from " + all.toString().toLowerCase(Locale.ROOT) + ", but contains \"" + name + "\".")));
         }
         return selected;
     }

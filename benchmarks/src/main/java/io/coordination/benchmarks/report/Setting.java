@@ -3,11 +3,11 @@ package io.coordination.benchmarks.report;
 import java.util.Map;
 
 /**
- * Under which all subjects of a suite are measured.
+ * The conditions under which all subjects of a suite are measured.
  *
- * @param label what the table is called
- * @param threads how many call at once
- * @param parameters values for parameters of the benchmark, by their names
+ * @param label the heading of the table
+ * @param threads the number of concurrent threads
+ * @param parameters the values of the benchmark parameters, by name
  */
 public record Setting(String label, int threads, Map<String, String> parameters) {
 

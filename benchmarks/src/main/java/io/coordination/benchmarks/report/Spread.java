@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.DoubleBinaryOperator;
 
-/** The least, the middle and the greatest of several measurements. */
+/** The minimum, median and maximum of several measurements. */
 public record Spread(double least, double median, double greatest) {
 
-    /** Of at least one value. */
+    /** Returns the spread of the given values, which must not be empty. */
     public static Spread of(Collection<Double> values) {
         double[] sorted =
                 values.stream().mapToDouble(Double::doubleValue).sorted().toArray();
@@ -19,23 +19,26 @@ public record Spread(double least, double median, double greatest) {
         return new Spread(sorted[0], median, Arrays.stream(sorted).max().orElseThrow());
     }
 
-    /** Of what comes of the two values of each round by itself, as these were measured next to each other. */
-    public static Spread ofPairs(List<Double> ones, List<Double> others, DoubleBinaryOperator of) {
+    /**
+     * Returns the spread of an operator applied to the two values of each round, since those were measured back to
+     * back.
+     */
+    public static Spread ofPairs(List<Double> ones, List<Double> others, DoubleBinaryOperator operator) {
         List<Double> all = new ArrayList<>();
         for (int round = 0; round < ones.size(); round++) {
-            all.add(of.applyAsDouble(ones.get(round), others.get(round)));
+            all.add(operator.applyAsDouble(ones.get(round), others.get(round)));
         }
         return of(all);
     }
 
-    /** The middle, and the others in brackets. */
+    /** Formats the median, followed by the range in parentheses. */
     public String inWords() {
         return least == greatest
                 ? number(median)
                 : number(median) + " (" + number(least) + " to " + number(greatest) + ")";
     }
 
-    /** With as many digits as a reader can use. */
+    /** Formats a number with a precision that suits its magnitude. */
     public static String number(double value) {
         double size = Math.abs(value);
         return String.format(Locale.ROOT, size < 10 ? "%.2f" : size < 100 ? "%.1f" : "%,.0f", value);

@@ -1,11 +1,11 @@
 package io.coordination.benchmarks.report;
 
 /**
- * One of those that are measured side by side.
+ * One of the implementations that are compared.
  *
- * @param benchmark the class whose method it is
+ * @param benchmark the benchmark class
  * @param method the method that JMH calls
- * @param label what the table calls it
- * @param reference the method of the same class that stands for 1 in the column of ratios
+ * @param label the label in the table
+ * @param reference the method of the same class that serves as the baseline for the ratios
  */
 public record Subject(Class<?> benchmark, String method, String label, String reference) {}

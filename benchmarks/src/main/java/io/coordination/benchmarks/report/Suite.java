@@ -3,10 +3,10 @@ package io.coordination.benchmarks.report;
 import java.util.List;
 
 /**
- * Subjects and settings that answer one question.
+ * The subjects and settings that answer one question.
  *
- * @param name what {@code scripts/benchmark} calls it
- * @param question the heading of its page
- * @param notes what a reader has to know to read the figures
+ * @param name the name used by {@code scripts/benchmark}
+ * @param question the heading of the result page
+ * @param notes the information that a reader needs to interpret the figures
  */
 public record Suite(String name, String question, List<Subject> subjects, List<Setting> settings, List<String> notes) {}

@@ -1,4 +1,4 @@
-/** Runs subjects in turns and writes tables of ratios. */
+/** Runs subjects in interleaved rounds and writes tables of ratios. */
 @NullMarked
 package io.coordination.benchmarks.report;
 

@@ -18,7 +18,7 @@ public class BareApplication {
         return new Office();
     }
 
-    /** Has methods without a lock. */
+    /** A bean whose methods use no lock. */
     public static class Office {
 
         public void report() {}

@@ -5,7 +5,10 @@ import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Bean;
 
-/** The same with the starter, and the methods of the bean under a lock, one of them with a key. */
+/**
+ * The same application as {@link BareApplication}, but with the starter and with locked bean methods, one of which has
+ * a key.
+ */
 @SpringBootConfiguration
 @EnableAutoConfiguration
 public class LockedApplication {
@@ -19,7 +22,7 @@ public class LockedApplication {
         return new Office();
     }
 
-    /** Has methods under a lock. */
+    /** A bean whose methods are locked. */
     public static class Office {
 
         @WithLock(name = "report")

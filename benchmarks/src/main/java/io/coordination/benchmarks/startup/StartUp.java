@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Starts an application with and without the starter, in turns, each in a JVM of its own. */
+/** Starts an application alternately with and without the starter, each time in a new JVM. */
 public final class StartUp {
 
     private static final String PEERS =
@@ -21,7 +21,7 @@ public final class StartUp {
 
     private StartUp() {}
 
-    /** So many pairs. */
+    /** Measures the given number of pairs of starts. */
     public static Page measure(int pairs) throws IOException, InterruptedException {
         List<Started> without = new ArrayList<>();
         List<Started> with = new ArrayList<>();
@@ -40,18 +40,17 @@ public final class StartUp {
         TreeSet<String> threads = new TreeSet<>();
         with.forEach(one -> threads.addAll(one.threads()));
         without.forEach(one -> threads.removeAll(one.threads()));
-        Page page = new Page("What the starter adds to the start of an application");
+        Page page = new Page("Startup overhead of the starter");
         page.paragraph(
-                "An application with Actuator, one bean and no web server; with the starter, two methods of the bean are under a lock."
-                        + " From the start of the JVM until the application is ready, " + pairs + " pairs in turns.");
+                "An application with Actuator, one bean and no web server." + " With the starter, two methods of the bean are locked." + " The time is measured from the start of the JVM until the application is ready, in " + pairs + " alternating pairs.");
         page.table(
                 "Milliseconds",
-                List.of("", "until ready", "of processor time"),
+                List.of("", "until ready", "CPU time"),
                 List.of(
                         row("without the starter", without),
                         row("with the starter", with),
                         List.of(
-                                "**more in the same pair**",
+                                "**difference within a pair**",
                                 Spread.of(wall).inWords(),
                                 Spread.of(cpu).inWords())));
         page.paragraph("Threads that only the application with the starter has: "
@@ -70,7 +69,9 @@ public final class StartUp {
         return Started.read(Jvm.run(classPath(application == LockedApplication.class), List.of(), application));
     }
 
-    /** That of this JVM without the peers, and without the starter if it is not to be there. */
+    /**
+     * Returns the class path of this JVM without the libraries used for comparison, and optionally without the starter.
+     */
     private static String classPath(boolean starter) {
         return Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator, -1))
                 .filter(entry -> !entry.matches(".*(" + PEERS + ").*"))

@@ -9,15 +9,15 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /**
- * A start of an application, as its JVM prints it and the measuring one reads it.
+ * The result of one application start, which the application's JVM prints and the measuring JVM parses.
  *
- * @param millis from the start of the JVM until the application was ready
- * @param cpuMillis of all threads until then
- * @param threads their names
+ * @param millis the time from the start of the JVM until the application was ready
+ * @param cpuMillis the CPU time of all threads until then
+ * @param threads the names of the threads
  */
 record Started(double millis, double cpuMillis, List<String> threads) {
 
-    @SuppressWarnings("try") // the context is there to be closed
+    @SuppressWarnings("try") // The context is declared only so that it is closed
     static void run(Class<?> application) {
         try (ConfigurableApplicationContext context = new SpringApplicationBuilder(application)
                 .web(WebApplicationType.NONE)

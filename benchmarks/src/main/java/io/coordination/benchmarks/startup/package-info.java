@@ -1,4 +1,4 @@
-/** What the starter adds to the start of an application. */
+/** Measures the startup overhead of the starter. */
 @NullMarked
 package io.coordination.benchmarks.startup;
 

@@ -7,7 +7,7 @@ import io.coordination.state.StateManagers;
 import org.springframework.statemachine.StateMachine;
 import org.springframework.statemachine.config.StateMachineBuilder;
 
-/** A door that opens and closes, as each subject has it. */
+/** A door that opens and closes, implemented with each of the compared libraries. */
 final class Door {
 
     enum State {

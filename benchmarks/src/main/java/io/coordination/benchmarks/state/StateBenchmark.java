@@ -16,7 +16,7 @@ import org.openjdk.jmh.annotations.State;
 import org.springframework.messaging.support.MessageBuilder;
 import reactor.core.publisher.Mono;
 
-/** Opens a door and closes it again: two transitions. */
+/** Opens a door and closes it again, which takes two transitions. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -32,7 +32,7 @@ public class StateBenchmark {
         try {
             spring = Door.spring();
         } catch (Exception e) {
-            throw new IllegalStateException("Spring Statemachine does not start.", e);
+            throw new IllegalStateException("Spring Statemachine failed to start.", e);
         }
     }
 

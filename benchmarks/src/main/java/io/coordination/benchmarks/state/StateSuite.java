@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import org.openjdk.jmh.runner.RunnerException;
 
-/** Compares state managers with what has no synchronisation, and with what Spring had. */
+/** Compares state managers with stateless4j, which has no synchronization, and with Spring Statemachine. */
 public final class StateSuite {
 
     private static final Subject STATELESS = new Subject(
@@ -37,17 +37,15 @@ public final class StateSuite {
     }
 
     public Page run() throws Exception {
-        Page page = new Page("States that change");
+        Page page = new Page("State transitions");
         page.list(
                 List.of(
-                        "stateless4j " + Machine.version(StateMachine.class) + ", Spring Statemachine "
-                                + Machine.version(org.springframework.statemachine.StateMachine.class)
-                                + ", which is made for Spring 6.",
-                        "A door is opened and closed: two transitions without conditions and actions.",
-                        "stateless4j knows no threads, no undoing and no history; it is here as the limit, under the lock that it needs."));
+                        "stateless4j " + Machine.version(StateMachine.class) + ", Spring Statemachine " + Machine.version(org.springframework.statemachine.StateMachine.class) + ", which is built for Spring 6.",
+                        "A door is opened and closed: two transitions without conditions or actions.",
+                        "stateless4j has no thread safety, rollback or history." + " It serves as the upper limit, measured under the lock that it requires."));
         measure(page);
         page.table(
-                "Bytes of heap for one that has not begun, of as many as follow",
+                "Heap bytes for each unused state machine",
                 List.of("", "bytes"),
                 List.of(
                         List.of(STATELESS.label(), weight(10_000, Door::stateless)),
@@ -65,9 +63,9 @@ public final class StateSuite {
         Compared compared =
                 comparison.addTo(page, List.of(STATELESS, OURS, SPRING), new Setting("One thread", 1, Map.of()));
         new Goals()
-                .atLeast("of the throughput of stateless4j under a lock", 0.8, compared.throughput(OURS))
+                .atLeast("Throughput: ratio to stateless4j under a lock", 0.8, compared.throughput(OURS))
                 .atMost(
-                        "of that, what Spring Statemachine does: a twentieth of ours",
+                        "The same ratio for Spring Statemachine: at most a twentieth of ours",
                         compared.throughput(OURS).median() / 20,
                         compared.throughput(SPRING))
                 .addTo(page);

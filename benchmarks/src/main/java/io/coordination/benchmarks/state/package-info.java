@@ -1,4 +1,4 @@
-/** What a transition costs, and what something weighs that has a state. */
+/** Measures the cost of a transition and the memory footprint of a state machine. */
 @NullMarked
 package io.coordination.benchmarks.state;
 

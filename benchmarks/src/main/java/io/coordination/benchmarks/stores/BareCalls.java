@@ -7,7 +7,10 @@ import java.util.stream.IntStream;
 import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** One call to take a lock and one to release it, without a library. They cannot wait, so threads must not share keys. */
+/**
+ * Acquires and releases a lock with one call each, without a library. These calls cannot wait, so threads must not
+ * share keys.
+ */
 final class BareCalls {
 
     private static final Duration EXPIRY = Duration.ofSeconds(30);

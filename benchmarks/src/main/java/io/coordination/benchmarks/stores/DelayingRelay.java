@@ -19,16 +19,16 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A TCP relay on loopback that forwards requests at once, and answers after a delay. The delay of each piece of an answer
- * counts from its own arrival, so pieces do not wait for each other. No thread spins.
+ * A loopback TCP relay that forwards requests immediately and delays responses. Each chunk of a response is delayed
+ * from its own arrival, so the delays do not add up. No thread busy-waits.
  */
 final class DelayingRelay implements Closeable {
 
     private static final int BUFFER_BYTES = 64 << 10;
     private static final int BACKLOG = 256;
 
-    /** A piece without bytes marks the end of the stream. */
-    @SuppressWarnings("ArrayRecordComponent") // never compared or shared
+    /** An empty chunk marks the end of the stream. */
+    @SuppressWarnings("ArrayRecordComponent") // Never compared or shared
     private record Piece(byte[] bytes, long dueNanos) {}
 
     private interface Transfer {
@@ -74,7 +74,7 @@ final class DelayingRelay implements Closeable {
             client.transferTo(server);
             return;
         }
-        // The buffer reads only through this method
+        // BufferedInputStream reads only through this method
         tap.read(new BufferedInputStream(
                 new FilterInputStream(client) {
                     @Override
@@ -106,7 +106,7 @@ final class DelayingRelay implements Closeable {
                 LockSupport.parkNanos(left);
             }
             out.write(piece.bytes());
-            // Pieces that are due together share one system call
+            // Chunks that are due at the same time share one system call
             Piece next = answers.peek();
             if (next == null || nanosUntilDue(next) > 0) {
                 out.flush();
@@ -126,7 +126,7 @@ final class DelayingRelay implements Closeable {
                     try (socket) {
                         transfer.run();
                     } catch (SocketException closed) {
-                        // The client and the server report a connection that ends too early
+                        // A connection that ends prematurely is reported by the client and the server
                     } catch (IOException | InterruptedException e) {
                         System.err.println("The relay dropped a connection: " + e);
                     }
@@ -136,7 +136,7 @@ final class DelayingRelay implements Closeable {
         thread.start();
     }
 
-    /** Open connections last until their client or server closes them. */
+    /** Stops accepting connections. Open connections remain until their client or server closes them. */
     @Override
     public void close() throws IOException {
         listener.close();

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.springframework.data.redis.connection.RedisConnection;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 
-/** The scripts that Redis runs for each hand-over of one lock, with few and with many instances. */
+/** Counts the scripts that Redis runs for each hand-over of one lock, with few and with many instances. */
 final class HandOverCost implements Measurement {
 
     private static final int FEW = 2;
@@ -41,21 +41,22 @@ final class HandOverCost implements Measurement {
         List<Double> few = scriptsPerHandOver(FEW);
         List<Double> many = scriptsPerHandOver(MANY);
         page.table(
-                "Instances that want one lock, Redis",
+                "Instances contending for one lock, Redis",
                 List.of("", "scripts for each hand-over"),
                 List.of(
                         List.of(FEW + " instances", Spread.of(few).inWords()),
                         List.of(MANY + " instances", Spread.of(many).inWords())));
         page.paragraph(
-                "Each instance has one thread, which holds the lock for " + HOLD.toMillis()
-                        + " ms and asks again at once. Each grant counts as a hand-over. The scripts are counted by `INFO commandstats`.");
+                "Each instance has one thread, which holds the lock for " + HOLD.toMillis() + " ms and immediately requests it again. Each grant counts as a hand-over." + " The scripts are counted by `INFO commandstats`.");
         goals.atMost(
                 "Scripts for each hand-over: ratio of " + MANY + " instances to " + FEW,
                 2,
                 Spread.ofPairs(many, few, (ofMany, ofFew) -> ofMany / ofFew));
     }
 
-    /** One value for each round. No other instances run meanwhile, because idle ones run scripts too. */
+    /**
+     * Returns one value per round. No other instances run at the same time, because idle instances also run scripts.
+     */
     private List<Double> scriptsPerHandOver(int count) throws Exception {
         List<String> properties = servers.properties(Store.REDIS, Servers.DELAY);
         try (Instances instances = new Instances()) {

@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.stream.IntStream;
 
-/** Counts the leases that one instance loses while it holds as many as it may. */
+/** Counts the leases that one instance loses while it holds the maximum number of them. */
 final class HeldLeases implements Measurement {
 
     private static final int CHUNK = 1_000;
@@ -28,7 +28,10 @@ final class HeldLeases implements Measurement {
     private final Duration hold;
     private final LockOptions options;
 
-    /** An iteration below a second reduces the count and the times alike, so the renewals per second stay the same. */
+    /**
+     * An iteration shorter than a second scales down the count and the durations equally, so that the renewal rate
+     * stays the same.
+     */
     HeldLeases(Servers servers, Set<Store> stores, Duration iteration) {
         int millis = (int) Math.min(iteration.toMillis(), 1_000);
         this.servers = servers;
@@ -60,11 +63,7 @@ final class HeldLeases implements Measurement {
                 "One instance holds " + whole(count) + " leases",
                 List.of("", "granted", "seconds to acquire", "lost"),
                 rows);
-        page.paragraph("The instance asks for " + whole(CHUNK)
-                + " leases at a time, and stops if one is refused. Then it holds all for "
-                + Spread.number(hold.toMillis() / 1e3) + " s. Each lease lasts "
-                + Spread.number(options.lease().toMillis() / 1e3)
-                + " s without a renewal. This is measured once.");
+        page.paragraph("The instance requests " + whole(CHUNK) + " leases at a time, and stops if one is refused. It then holds all of them for " + Spread.number(hold.toMillis() / 1e3) + " s. Each lease lasts " + Spread.number(options.lease().toMillis() / 1e3) + " s without a renewal. This is measured once.");
     }
 
     private Result measure(Store store) throws Exception {

@@ -22,7 +22,7 @@ public final class Instance {
     private final ConfigurableApplicationContext context;
     private final List<Runnable> closeActions = new ArrayList<>();
 
-    /** @param properties each as {@code name=value} */
+    /** @param properties the properties, each in the form {@code name=value} */
     public Instance(List<String> properties, Class<?>... beans) {
         context = new SpringApplicationBuilder(Application.class)
                 .sources(beans)

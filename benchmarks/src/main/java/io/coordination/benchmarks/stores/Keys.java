@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 enum Keys {
     /** Each call uses a key that was never used before. */
     NEW,
-    /** Each thread cycles through keys of its own. */
+    /** Each thread cycles through its own keys. */
     REUSED,
     /** All threads use one key. */
     HOT;

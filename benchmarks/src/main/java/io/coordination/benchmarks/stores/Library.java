@@ -3,7 +3,7 @@ package io.coordination.benchmarks.stores;
 import java.util.Set;
 import java.util.function.Function;
 
-/** The ways to lock that are compared, with the stores and keys that each one supports. */
+/** The lock implementations that are compared, with the stores and key patterns that each one supports. */
 enum Library {
     BARE_INSERTS("bare insert and delete", BareCalls::inserts, Set.of(Keys.NEW), Store.POSTGRESQL, Store.MARIADB),
     BARE_UPDATES("two bare updates", BareCalls::updates, Set.of(Keys.REUSED), Store.POSTGRESQL, Store.MARIADB),

@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
-/** Threads that each repeat a call without a pause. */
+/** A set of threads that each repeat a call without pausing. */
 public final class Load {
 
     public interface Call {
@@ -19,7 +19,7 @@ public final class Load {
 
     private final List<Call> calls;
 
-    /** @param callOfThread gets the number of a thread, from 0 */
+    /** @param callFactory creates the call for a zero-based thread number */
     public Load(int threads, IntFunction<Call> callOfThread) {
         this.calls = IntStream.range(0, threads).mapToObj(callOfThread).toList();
     }

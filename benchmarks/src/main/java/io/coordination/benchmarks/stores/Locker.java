@@ -4,10 +4,10 @@ import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
 
-/** The locks of one library in one instance. Any thread may call it. */
+/** The locks of one library in one instance. Thread-safe. */
 interface Locker {
 
-    /** Waits for the lock, and releases it at once. */
+    /** Waits for the lock and releases it immediately. */
     void takeAndRelease(String key) throws Exception;
 
     /** The locks of the starter, with default options. */

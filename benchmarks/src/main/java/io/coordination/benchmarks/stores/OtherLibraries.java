@@ -25,14 +25,17 @@ import org.springframework.transaction.PlatformTransactionManager;
 /** The locks of other libraries. All but Redisson use the connections of the application. */
 public final class OtherLibraries {
 
-    /** ShedLock cannot wait, so a refused thread retries. This is the default pause of {@code JdbcLockRegistry}. */
+    /**
+     * ShedLock cannot wait, so a refused thread retries after this delay, which is the default of
+     * {@code JdbcLockRegistry}.
+     */
     static final Duration SHEDLOCK_RETRY = Duration.ofMillis(100);
 
     public static final Duration EXPIRY = Duration.ofSeconds(30);
 
     private OtherLibraries() {}
 
-    /** Creates its table too. */
+    /** Creates a ShedLock provider and its table. */
     public static LockProvider shedLockProvider(JdbcTemplate jdbc) {
         jdbc.execute("create table if not exists shedlock (name varchar(64) primary key, lock_until timestamp not null,"
                 + " locked_at timestamp not null, locked_by varchar(255) not null)");
@@ -92,7 +95,7 @@ public final class OtherLibraries {
         return lockerOf(registry::obtain);
     }
 
-    @SuppressWarnings("LockNotBeforeTry") // nothing runs under the lock
+    @SuppressWarnings("LockNotBeforeTry") // Nothing runs under the lock
     private static Locker lockerOf(Function<String, Lock> locks) {
         return key -> {
             Lock lock = locks.apply(key);

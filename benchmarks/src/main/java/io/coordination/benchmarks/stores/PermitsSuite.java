@@ -17,15 +17,15 @@ import org.redisson.Redisson;
 import org.redisson.api.RPermitExpirableSemaphore;
 import org.redisson.api.RedissonClient;
 
-/** Measures locks with several permits beside Redisson's expirable semaphore. */
+/** Compares locks with several permits to Redisson's expirable semaphore. */
 public final class PermitsSuite {
 
     private static final String REDISSON = "Redis, Redisson `RPermitExpirableSemaphore`";
 
-    /** Iterations for each subject before the first round. */
+    /** The number of warm-up iterations for each subject before the first round. */
     private static final int WARM_UP = 5;
 
-    /** One thread comes last: its few calls would never get its code compiled. */
+    /** The single-threaded setting comes last, because its few calls would never trigger JIT compilation. */
     private enum Setting {
         FREE("200 threads, 1,000 permits, no work", 200, 1_000, 0),
         HALF("200 threads, 100 permits, 10 ms of work", 200, 100, 10),
@@ -64,8 +64,7 @@ public final class PermitsSuite {
         Quiet.please();
         Page page = new Page("Permits");
         page.list(List.of(
-                "The servers and instances are those of [stores](stores.md): each answer takes "
-                        + Servers.DELAY.toMillis() + " ms, and the databases flush each commit.",
+                "The servers and instances are those of [stores](stores.md): each response takes " + Servers.DELAY.toMillis() + " ms, and the databases flush each commit.",
                 "The threads are spread over two instances, and all use one lock. A call takes a permit, sleeps for its work, and releases the permit.",
                 "Redisson " + Machine.version(Redisson.class)
                         + " has its own connections, and does not renew its permits."));

@@ -21,25 +21,25 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 /** One server for each store, started when it is first needed. The databases flush each commit. */
 public final class Servers implements Closeable {
 
-    /** The usual delay of an answer. */
+    /** The default delay of a response. */
     public static final Duration DELAY = Duration.ofMillis(2);
 
     private final Map<Store, Integer> ports = new EnumMap<>(Store.class);
     private final Set<String> postgresDatabases = new HashSet<>();
     private final Deque<Closeable> running = new ArrayDeque<>();
 
-    /** The properties of an application that gets each answer of the server after this delay. */
+    /** Returns the properties for an application that receives each server response after the given delay. */
     List<String> properties(Store store, Duration delay) throws IOException {
         return properties(store, delay, "locks");
     }
 
-    /** The same for one of several databases of the server. It is created when it is first named. */
+    /** Returns the properties for one of several databases on the server. The database is created on first use. */
     public List<String> properties(Store store, Duration delay, String database) throws IOException {
         int port = port(store, database);
         return store.properties(delay.isZero() ? port : relay(new DelayingRelay(port, delay, null)), database);
     }
 
-    /** The same, with a tap that reads all requests. */
+    /** Returns the properties for a connection through a tap that reads all requests. */
     public List<String> properties(Store store, Duration delay, String database, Tap tap) throws IOException {
         return store.properties(relay(new DelayingRelay(port(store, database), delay, tap)), database);
     }

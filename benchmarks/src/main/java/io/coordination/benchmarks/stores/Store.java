@@ -12,7 +12,7 @@ public enum Store {
     MARIADB("MariaDB"),
     REDIS("Redis");
 
-    /** Actuator would observe each command of Redis, which slows the bare commands down. */
+    /** Actuator would observe each Redis command, which slows down the bare commands. */
     private static final String EXCLUDE =
             "spring.autoconfigure.exclude=" + LettuceObservationAutoConfiguration.class.getName() + ",";
 

@@ -10,7 +10,10 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** The cost of a lock in a store with many rows, or with many instances. Delay and flushes would hide it, so there are none. */
+/**
+ * Measures the cost of a lock in a store with many rows or many instances. Network delay and disk flushes are disabled
+ * because they would mask that cost.
+ */
 public final class StoreGrowth {
 
     private static final Duration LENGTH = Duration.ofSeconds(2);
@@ -20,7 +23,10 @@ public final class StoreGrowth {
 
     private StoreGrowth() {}
 
-    /** The bytes are those of a row in PostgreSQL, with its index. */
+    /**
+     * Measures the cost with the given number of rows. The memory figure is the size of a PostgreSQL row, including its
+     * index.
+     */
     public static Cost rows(int count) throws Exception {
         try (Servers servers = new Servers();
                 Instances instances = new Instances()) {
@@ -46,7 +52,10 @@ public final class StoreGrowth {
         }
     }
 
-    /** Each instance has one thread. The bytes are those of its whole application. */
+    /**
+     * Measures the cost with the given number of instances, each with one thread. The memory figure covers the whole
+     * application.
+     */
     public static Cost instances(int count, int names) throws Exception {
         try (Servers servers = new Servers();
                 Instances instances = new Instances()) {

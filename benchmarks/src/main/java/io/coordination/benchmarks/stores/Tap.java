@@ -7,6 +7,6 @@ import java.io.InputStream;
 @FunctionalInterface
 public interface Tap {
 
-    /** Reads the requests of one connection to their end. Each connection has a thread of its own. */
+    /** Reads all requests of one connection. Each connection has its own thread. */
     void read(InputStream requests) throws IOException;
 }

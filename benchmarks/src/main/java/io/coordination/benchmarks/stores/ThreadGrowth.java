@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The rate and the latency of leases at ten times the load. */
+/** Measures the rate and latency of leases when the load grows tenfold. */
 final class ThreadGrowth implements Measurement {
 
     private static final List<Integer> THREADS = List.of(Throughput.MANY_THREADS, 10 * Throughput.MANY_THREADS);

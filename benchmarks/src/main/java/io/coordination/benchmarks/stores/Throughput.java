@@ -9,15 +9,18 @@ import java.util.Map;
 import java.util.Set;
 import org.redisson.Redisson;
 
-/** The rate and the latency of locks, beside bare calls and other libraries. */
+/** Compares the rate and latency of locks with those of bare calls and other libraries. */
 final class Throughput implements Measurement {
 
     static final int MANY_THREADS = 200;
 
-    /** Iterations for each subject before the first round. The JIT compiler takes a core until the code is compiled. */
+    /**
+     * The number of warm-up iterations for each subject before the first round. The JIT compiler occupies a core until
+     * the code is compiled.
+     */
     private static final int WARM_UP = 6;
 
-    /** One thread comes last: its few calls would never get its code compiled. */
+    /** The single-threaded settings come last, because their few calls would never trigger JIT compilation. */
     private enum Setting {
         MANY_REUSED("200 threads, reused keys", MANY_THREADS, Keys.REUSED),
         MANY_NEW("200 threads, new keys", MANY_THREADS, Keys.NEW),
@@ -95,7 +98,7 @@ final class Throughput implements Measurement {
     private Map<Subject, Trials> measure(Setting setting) throws InterruptedException {
         Map<Subject, Load> loads = loads(setting);
         if (setting.keys == Keys.REUSED) {
-            // Each key must have been used before the first round. Without time, each thread makes one call.
+            // Use each key once before the first round. With a duration of zero, each thread makes exactly one call.
             for (Load load : loads.values()) {
                 for (int key = 0; key < Keys.REUSED_PER_THREAD; key++) {
                     schedule.warmUp(load, 0);

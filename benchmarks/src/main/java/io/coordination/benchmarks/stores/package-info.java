@@ -1,4 +1,7 @@
-/** Locks in databases and Redis, with network delay and disk flushes. Begin reading at {@code StoresSuite}. */
+/**
+ * Benchmarks of locks in databases and Redis, with network delay and disk flushes. The entry point is
+ * {@code StoresSuite}.
+ */
 @NullMarked
 package io.coordination.benchmarks.stores;
 
