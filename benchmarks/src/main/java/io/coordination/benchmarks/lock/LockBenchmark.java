@@ -20,17 +20,17 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.springframework.integration.support.locks.DefaultLockRegistry;
 
-/** Takes one of several locks and gives it back. The number of threads is set by whoever runs it. */
+/** Acquires and releases one of several locks. The runner sets the number of threads. */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
 public class LockBenchmark {
 
-    /** How many names there are to choose from. */
+    /** The number of lock names to choose from. */
     @Param("1")
     public int names;
 
-    // On two cores 32 threads may wait for seconds; a benchmark of waiting must not end by giving up.
+    // On two cores, 32 threads may wait for seconds, and the benchmark must not fail with a timeout
     private final LockOptions options = LockOptions.defaults().withWaitAtMost(Duration.ofMinutes(5));
     private final DistributedLockManager manager = new LockManagerBuilder().build();
     private final Striped fair = new Striped(true);

@@ -3,7 +3,7 @@ package io.coordination.benchmarks.lock;
 import java.util.Arrays;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** The limit: what a lock without lease, token or holder costs. A name shares its lock with other names of its stripe. */
+/** The baseline: the cost of a lock without a lease, token or holder. Names in the same stripe share a lock. */
 final class Striped {
 
     private static final int STRIPES = 256;

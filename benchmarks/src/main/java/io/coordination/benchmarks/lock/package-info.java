@@ -1,4 +1,4 @@
-/** What a lease costs in one JVM, beside locks that promise less. */
+/** Measures the cost of a lease in one JVM, compared with locks that offer weaker guarantees. */
 @NullMarked
 package io.coordination.benchmarks.lock;
 

@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Another JVM that can be killed. Each line that it prints must be a word and a reading of {@link System#nanoTime}. */
+/**
+ * A child JVM that can be killed. Each line that it prints must consist of a keyword and a {@link System#nanoTime}
+ * value.
+ */
 public final class ChildProcess implements Closeable {
 
     private static final List<String> JVM =
@@ -19,13 +22,13 @@ public final class ChildProcess implements Closeable {
 
     private final Process process;
 
-    /** When it said something last, by what it said. */
+    /** The time at which each keyword was last printed. */
     private final Map<String, Long> said = new ConcurrentHashMap<>();
 
     /**
-     * Returns when the process has printed {@code READY}.
+     * Starts the process, and returns when it has printed {@code READY}.
      *
-     * @param options of the JVM
+     * @param options the JVM options
      */
     public ChildProcess(List<String> options, Class<?> main, List<String> arguments)
             throws IOException, InterruptedException {
@@ -53,7 +56,10 @@ public final class ChildProcess implements Closeable {
         }
     }
 
-    /** By the monotonic clock of the machine; the least there is if it has not. */
+    /**
+     * Returns when the keyword was last printed, on the machine's monotonic clock, or {@link Long#MIN_VALUE} if it
+     * never was.
+     */
     public long said(String what) {
         return said.getOrDefault(what, Long.MIN_VALUE);
     }
@@ -63,7 +69,7 @@ public final class ChildProcess implements Closeable {
         process.getOutputStream().flush();
     }
 
-    /** At once, as by {@code kill -9}. */
+    /** Kills the process immediately, like {@code kill -9}. */
     public void kill() throws InterruptedException {
         process.destroyForcibly().waitFor();
     }

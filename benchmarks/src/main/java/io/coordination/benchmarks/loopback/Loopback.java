@@ -7,10 +7,10 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
 
-/** Where everything listens that is measured, and how its links are made. */
+/** The loopback address on which all benchmarked servers listen, and the settings for their links. */
 public final class Loopback {
 
-    /** What the ends of links prove to each other that they know. */
+    /** The shared secret with which the two ends of a link authenticate each other. */
     public static final Secret SECRET = Secret.of("a secret of the benchmark");
 
     private Loopback() {}
@@ -19,19 +19,19 @@ public final class Loopback {
         return InetAddress.getLoopbackAddress().getHostAddress();
     }
 
-    /** A port at which nobody listened a moment ago. */
+    /** Returns a port that was free a moment ago. */
     public static int freePort() throws IOException {
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             return socket.getLocalPort();
         }
     }
 
-    /** Where a WebSocket finds who listens at this port. */
+    /** Returns the WebSocket address for a port. */
     public static URI address(int port) {
         return URI.create("ws://" + host() + ":" + port);
     }
 
-    /** Without TLS; what it refuses is printed, as nothing should be. */
+    /** Creates a transport without TLS. Refused connections are unexpected, so they are printed. */
     public static StompTransport transport(int port) {
         return new StompTransport(
                 new StompTransport.Settings(port, InetAddress.getLoopbackAddress(), null),

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
-/** Waits for something that comes soon. */
+/** Polls for a condition that is expected to become true soon. */
 public final class Patience {
 
     private static final Duration MOST = Duration.ofSeconds(60);
@@ -15,7 +15,7 @@ public final class Patience {
         long end = System.nanoTime() + MOST.toNanos();
         while (!done.getAsBoolean()) {
             if (System.nanoTime() - end > 0) {
-                throw new IllegalStateException("Waited in vain for " + MOST.toSeconds() + " s until " + what + ".");
+                throw new IllegalStateException("Timed out after " + MOST.toSeconds() + " s waiting until " + what + ".");
             }
             TimeUnit.MILLISECONDS.sleep(5);
         }

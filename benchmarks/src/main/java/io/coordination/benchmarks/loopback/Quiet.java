@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.logging.LogManager;
 import org.slf4j.LoggerFactory;
 
-/** What the subjects would log, most of it about each other's ends. */
+/** Suppresses the log output of the benchmarked libraries, most of which reports other instances shutting down. */
 public final class Quiet {
 
     private static final List<String> NOISY = List.of(

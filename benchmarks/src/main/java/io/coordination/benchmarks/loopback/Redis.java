@@ -5,7 +5,7 @@ import java.io.IOException;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import redis.embedded.RedisServer;
 
-/** One Redis of this machine, which keeps nothing on disk. */
+/** A local Redis server without persistence. */
 public final class Redis implements Closeable {
 
     private final int port = Loopback.freePort();
@@ -20,7 +20,7 @@ public final class Redis implements Closeable {
         server.start();
     }
 
-    /** Of one instance. */
+    /** Creates the connection factory for one instance. */
     public LettuceConnectionFactory connect() {
         LettuceConnectionFactory connection = new LettuceConnectionFactory(Loopback.host(), port);
         connection.afterPropertiesSet();

@@ -1,4 +1,4 @@
-/** What suites have in common that start several instances in this JVM and measure what these say to each other. */
+/** Shared support for suites that start several instances in this JVM and measure the traffic between them. */
 @NullMarked
 package io.coordination.benchmarks.loopback;
 

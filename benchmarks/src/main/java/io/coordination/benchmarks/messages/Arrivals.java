@@ -7,12 +7,12 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** What has arrived of whom, and how long it took if the message says when it was sent. */
+/** Counts the received messages per sender, and records their latency if they carry a send time. */
 final class Arrivals implements Group.Ear {
 
     private static final int HEADER = Integer.BYTES + Long.BYTES;
 
-    /** Counters of different threads lie so far from each other that they share no line of the cache. */
+    /** The spacing between the counters of different threads, so that they do not share a cache line. */
     private static final int APART = 16;
 
     private final int members;
@@ -25,12 +25,12 @@ final class Arrivals implements Group.Ear {
         this.latencies = anew(members);
     }
 
-    /** A message that is only counted. */
+    /** Creates a message that is counted but not timed. */
     static byte[] message(int sender, int bytes) {
         return message(sender, bytes, 0);
     }
 
-    /** @param sentAt by {@link System#nanoTime()} */
+    /** @param sentAt the send time according to {@link System#nanoTime()} */
     static byte[] message(int sender, int bytes, long sentAt) {
         return ByteBuffer.allocate(Math.max(HEADER, bytes))
                 .putInt(sender)
@@ -57,7 +57,7 @@ final class Arrivals implements Group.Ear {
         return members;
     }
 
-    /** How many messages of a member have arrived at all others. */
+    /** Returns the number of a sender's messages that all other members have received. */
     long everywhere(int sender) {
         return IntStream.range(0, members)
                 .filter(member -> member != sender)
@@ -66,7 +66,7 @@ final class Arrivals implements Group.Ear {
                 .orElse(0);
     }
 
-    /** At all members together. */
+    /** Returns the total number of messages received by all members. */
     long total() {
         long total = 0;
         for (int index = 0; index < counts.length(); index += APART) {
@@ -75,7 +75,7 @@ final class Arrivals implements Group.Ear {
         return total;
     }
 
-    /** Since the last call. While nothing is on its way. */
+    /** Returns the latencies recorded since the last call. Call only while no messages are in flight. */
     List<Latencies> takeLatencies() {
         List<Latencies> taken = latencies;
         latencies = anew(members);

@@ -9,7 +9,10 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The limit: each message is handed to each link, and counts when the other end has it. What a broken link loses is lost. */
+/**
+ * The baseline: each message is sent over each link, and counted when the other end receives it. Messages lost on a
+ * broken link are not resent.
+ */
 final class BareLinks implements Group {
 
     private static final Destination LOAD = new Destination("load");
@@ -31,7 +34,7 @@ final class BareLinks implements Group {
             if (other != member) {
                 String node = Links.node(other);
                 Patience.until(
-                        () -> channels.get(member).send(node, Lane.DATA, LOAD, body), "there is room on the link");
+                        () -> channels.get(member).send(node, Lane.DATA, LOAD, body), "the link has capacity");
             }
         }
     }

@@ -13,15 +13,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The product, with its defaults, over links of listed members or of copies. */
+/** Causal messaging with the default settings, over links between listed or discovered instances. */
 final class CausalOrder implements Group {
 
     static final String TOPIC = "load";
 
-    /** A benchmark must not end because the machine had something else to do. */
+    /** Waits long enough that a busy machine does not fail the benchmark. */
     static final PublishOptions PATIENT = PublishOptions.defaults().withWaitAtMost(Duration.ofMinutes(1));
 
-    /** What a codec costs is not the question. */
+    /** A pass-through codec, because serialization cost is not being measured. */
     static final PayloadCodec BYTES = new PayloadCodec() {
         @Override
         public byte[] write(Object value) {
@@ -33,7 +33,7 @@ final class CausalOrder implements Group {
             return bytes;
         }
 
-        /** Reads in place, as the codec for JSON does. A receiver of JGroups is given a part of an array as well. */
+        /** Reads in place, like the JSON codec. A JGroups receiver also gets a range of an array. */
         @Override
         public Object read(byte[] array, int offset, int length, Type type) throws Exception {
             return type == ByteBuffer.class
@@ -44,7 +44,7 @@ final class CausalOrder implements Group {
 
     private final List<CrossInstanceSynchronizer> members = new ArrayList<>();
 
-    /** To be made before the links are opened. */
+    /** Must be created before the links are opened. */
     CausalOrder(Links links, Ear ear) {
         for (Links.End end : links.ends()) {
             int member = members.size();
@@ -63,11 +63,11 @@ final class CausalOrder implements Group {
         start(members);
     }
 
-    /** Returns when all take part. */
+    /** Starts the members, and returns when all have joined. */
     static void start(List<CrossInstanceSynchronizer> members) throws InterruptedException {
         members.forEach(CrossInstanceSynchronizer::start);
         for (CrossInstanceSynchronizer member : members) {
-            Patience.until(() -> member.status().state() == MessagesStatus.State.JOINED, "a member takes part");
+            Patience.until(() -> member.status().state() == MessagesStatus.State.JOINED, "a member has joined");
         }
     }
 

@@ -1,12 +1,12 @@
 package io.coordination.benchmarks.messages;
 
-/** What is measured side by side. */
+/** The implementations that are compared. */
 enum Contender {
-    LIMIT("the links alone, no order between them (limit)"),
+    LIMIT("bare links, without ordering across senders (baseline)"),
     CAUSAL("**causal order**"),
-    JGROUPS("JGroups over TCP, order by sender"),
-    COPIES("**causal order between encrypted copies**"),
-    JGROUPS_TLS("JGroups over TLS, order by sender");
+    JGROUPS("JGroups over TCP, ordered per sender"),
+    COPIES("**causal order between discovered instances, encrypted**"),
+    JGROUPS_TLS("JGroups over TLS, ordered per sender");
 
     private final String label;
 

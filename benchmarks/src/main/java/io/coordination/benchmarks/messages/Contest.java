@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * All contenders side by side in this JVM: in each round each of them in turn, so that a machine that grows slower does so for all.
- * Those whose turn it is not are idle.
+ * Runs all contenders in this JVM. Each round runs them one after another, so that a machine slowdown affects all of
+ * them. The other contenders are idle while one is measured.
  */
 final class Contest implements Closeable {
 
@@ -26,7 +26,7 @@ final class Contest implements Closeable {
         this.members = members;
     }
 
-    /** Starts the contenders that do not encrypt. */
+    /** Starts the contenders that do not use encryption. */
     static Contest plain(int members) throws Exception {
         Contest contest = new Contest(members);
         Links listed = Links.listed(members);
@@ -36,7 +36,7 @@ final class Contest implements Closeable {
         return contest;
     }
 
-    /** Starts the contenders that encrypt, and as their limit the links that do not. */
+    /** Starts the contenders that use encryption, with unencrypted links as their baseline. */
     static Contest encrypted(int members) throws Exception {
         Contest contest = new Contest(members);
         Links listed = Links.listed(members);
@@ -67,7 +67,7 @@ final class Contest implements Closeable {
         return arrivals.computeIfAbsent(contender, first -> new Arrivals(members));
     }
 
-    /** Nobody counts what they do now. */
+    /** Runs the contenders without recording results. */
     void warmUp(int bytes, int iterations, Duration iteration) throws Exception {
         for (int i = 0; i < iterations; i++) {
             for (Contender contender : groups.keySet()) {
@@ -76,7 +76,7 @@ final class Contest implements Closeable {
         }
     }
 
-    /** In each round, what each has done with messages of this size. */
+    /** Returns the result of each contender in each round, for messages of the given size. */
     Map<Contender, List<Trial>> run(int bytes, int rounds, Duration iteration) throws Exception {
         Map<Contender, List<Trial>> all = new EnumMap<>(Contender.class);
         for (int round = 0; round < rounds; round++) {
@@ -98,7 +98,7 @@ final class Contest implements Closeable {
         return Trial.of(perSecond, Drip.run(group, arrivals(contender), bytes, Drip.PER_SECOND, length));
     }
 
-    /** One member publishes so many messages a second. */
+    /** Runs a trial in which one member publishes at the given rate. */
     Trial atRate(Contender contender, int bytes, int perSecond, Duration length) throws Exception {
         return Trial.of(
                 perSecond,

@@ -16,7 +16,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
-/** Hands over to other members in this JVM at once, and says how many bytes each body has. */
+/** Delivers synchronously to other members in this JVM, and reports the size of each body. */
 final class CountingChannel implements Channel {
 
     private final ProcessId self;
@@ -30,7 +30,7 @@ final class CountingChannel implements Channel {
         this.counter = counter;
     }
 
-    /** All linked with each other. */
+    /** Creates fully linked channels. */
     static List<CountingChannel> of(int members, IntConsumer counter) {
         Map<String, CountingChannel> all = new ConcurrentSkipListMap<>();
         for (int i = 0; i < members; i++) {
@@ -65,7 +65,7 @@ final class CountingChannel implements Channel {
         receivers.put(destination, receiver);
     }
 
-    /** Nothing changes. */
+    /** Membership never changes. */
     @Override
     public Subscription watch(Consumer<? super MemberChange> watcher) {
         return () -> {};

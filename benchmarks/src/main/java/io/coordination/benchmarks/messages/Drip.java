@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** One member publishes now and then, and nobody else does. */
+/** A load in which a single member publishes at a fixed rate. */
 final class Drip {
 
     static final int PER_SECOND = 500;
 
     private Drip() {}
 
-    /** From the call that publishes until a message is handled, at all other members. */
+    /** Returns the latencies from the publish call until the message is handled, for all other members. */
     static List<Latencies> run(Group group, Arrivals arrivals, int bytes, int perSecond, Duration length)
             throws Exception {
         long published = arrivals.everywhere(0);

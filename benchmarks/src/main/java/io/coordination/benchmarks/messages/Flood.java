@@ -10,10 +10,13 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** All members publish, each on a thread of its own, as fast as the slowest of the others takes it. */
+/** A load in which all members publish, each on its own thread, as fast as the slowest receiver allows. */
 final class Flood {
 
-    /** So many messages of a member are under way at most, whatever a subject would take before it makes the caller wait. */
+    /**
+     * The maximum number of messages in flight per member, regardless of how many an implementation would accept before
+     * blocking.
+     */
     static final int WINDOW = 512;
 
     private static final long PAUSE = TimeUnit.MILLISECONDS.toNanos(1);
@@ -30,7 +33,10 @@ final class Flood {
         this.bytes = bytes;
     }
 
-    /** How many messages arrive in a second, at all members together. Returns when all have arrived. */
+    /**
+     * Returns the number of messages received per second by all members together. Blocks until all messages have
+     * arrived.
+     */
     double run(Duration length) throws Exception {
         ExecutorService threads = Executors.newFixedThreadPool(arrivals.members());
         try {
@@ -39,7 +45,7 @@ final class Flood {
                 int member = i;
                 ends.add(threads.submit(() -> publish(member)));
             }
-            TimeUnit.NANOSECONDS.sleep(length.toNanos() / 10); // until as much is under way as will be
+            TimeUnit.NANOSECONDS.sleep(length.toNanos() / 10); // Wait for the steady state
             long before = arrivals.total();
             long start = System.nanoTime();
             TimeUnit.NANOSECONDS.sleep(length.toNanos());

@@ -3,13 +3,16 @@ package io.coordination.benchmarks.messages;
 import java.io.Closeable;
 import java.nio.ByteBuffer;
 
-/** Members in this JVM, numbered from 0, each of which can send to all others. */
+/** A group of members in this JVM, numbered from 0, each of which can send to all other members. */
 interface Group extends Closeable {
 
-    /** Sends to all others, and waits while there is no room. One thread at a time for each member. */
+    /**
+     * Sends a message to all other members, blocking while there is no capacity. Must not be called concurrently for
+     * the same member.
+     */
     void publish(int member, byte[] message) throws Exception;
 
-    /** Is told what members are given: one call at a time of what one member sends to another. */
+    /** Receives the messages delivered to members. Calls are sequential for each pair of sender and receiver. */
     @FunctionalInterface
     interface Ear {
         void heard(int member, ByteBuffer message);

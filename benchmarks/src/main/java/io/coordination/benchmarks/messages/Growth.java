@@ -12,10 +12,11 @@ import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * The cost of causal order as the number of members grows, measured in memory, without links. All members publish at once, and each member receives the messages of all.
+ * The cost of causal order as the number of members grows, measured in memory, without links. All members publish
+ * concurrently, and each member receives all messages.
  *
- * @param micros of processor time for a message at one of its receivers
- * @param bytes said besides the payload for a message and receiver, reports included
+ * @param micros the CPU time per message and receiver, in microseconds
+ * @param bytes the overhead beyond the payload per message and receiver, including progress reports
  */
 record Growth(double micros, double bytes) {
 
@@ -40,7 +41,7 @@ record Growth(double micros, double bytes) {
         return ((OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean()).getProcessCpuTime();
     }
 
-    /** Members that hand everything over to each other at once. */
+    /** Members that deliver to each other synchronously. */
     private static final class InMemory implements Group {
 
         private final List<CrossInstanceSynchronizer> members = new ArrayList<>();

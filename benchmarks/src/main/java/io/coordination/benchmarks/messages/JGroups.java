@@ -17,13 +17,14 @@ import org.jgroups.conf.ProtocolConfiguration;
 import org.jgroups.conf.ProtocolStackConfigurator;
 
 /**
- * Reliable multicast over TCP as JGroups ships it: its {@code tcp.xml}, kept to the loopback. Members are not given their own messages.
+ * Reliable multicast over TCP with the {@code tcp.xml} that JGroups ships, restricted to the loopback interface.
+ * Members do not receive their own messages.
  */
 final class JGroups implements Group {
 
     private final List<JChannel> members = new ArrayList<>();
 
-    /** @param tcp further properties of the transport */
+    /** @param tcp additional transport properties */
     JGroups(int howMany, Map<String, String> tcp, Ear ear) throws Exception {
         List<Integer> ports = new ArrayList<>();
         for (int i = 0; i < howMany; i++) {
@@ -43,7 +44,10 @@ final class JGroups implements Group {
         }
     }
 
-    /** Without a delay of TCP's own, as in {@code tcp-low-latency.xml}: a message would wait until the one before is acknowledged. */
+    /**
+     * Enables {@code TCP_NODELAY}, as {@code tcp-low-latency.xml} does. Otherwise, a message would wait until the
+     * previous one is acknowledged.
+     */
     private static ProtocolStackConfigurator stack(int port, String hosts, Map<String, String> tcp) throws Exception {
         Map<String, Map<String, String>> own = Map.of(
                 "TCP",

@@ -7,12 +7,13 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /**
- * The settings with which JGroups uses TLS sockets, and a key store for them until it is closed. TLS encrypts a bundle of messages at once. {@code SYM_ENCRYPT} encrypts each
- * message alone, and cannot use the JDK's AES-GCM, as it passes an {@code IvParameterSpec}.
+ * The settings for JGroups over TLS sockets, with a temporary key store that is deleted on close. TLS encrypts a whole
+ * bundle of messages. In contrast, {@code SYM_ENCRYPT} encrypts each message separately, and cannot use the JDK's
+ * AES-GCM because it passes an {@code IvParameterSpec}.
  */
 final class JGroupsTls implements Closeable {
 
-    /** The faster of the two suites with AES. */
+    /** The faster of the two AES cipher suites. */
     static final String CIPHER_SUITE = "TLS_AES_128_GCM_SHA256";
 
     private static final String PASSWORD = "benchmark";
@@ -38,11 +39,13 @@ final class JGroupsTls implements Closeable {
                 .start();
         if (process.waitFor() != 0) {
             throw new IllegalStateException(
-                    keytool + " must create a key for JGroups, but ended with " + process.exitValue() + ".");
+                    keytool + " failed to create a key for JGroups, with exit code " + process.exitValue() + ".");
         }
     }
 
-    /** For the protocol {@code TCP}. Both ends show a certificate, as copies do. */
+    /**
+     * Returns the properties for the {@code TCP} protocol. Both ends present a certificate, as discovered instances do.
+     */
     Map<String, String> properties() {
         return Map.of(
                 "tls.enabled", "true",

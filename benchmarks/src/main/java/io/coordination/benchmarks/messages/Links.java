@@ -22,10 +22,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** A link of the product between each two members, as STOMP over WebSocket on the loopback. */
+/**
+ * Links between every pair of members, using the starter's STOMP over WebSocket transport on the loopback interface.
+ */
 final class Links implements Closeable {
 
-    /** One member. */
+    /** The endpoint of one member. */
     record End(ProcessId self, SystemTimeSource time, SystemScheduler timer, PeerChannel channel) {}
 
     private final List<End> ends = new ArrayList<>();
@@ -33,7 +35,9 @@ final class Links implements Closeable {
 
     private Links() {}
 
-    /** Members that are listed, and prove a secret. They do not encrypt. No link is open yet. */
+    /**
+     * Creates listed members that authenticate with a secret and do not use encryption. The links are not opened yet.
+     */
     static Links listed(int members) throws IOException {
         Links links = new Links();
         Map<String, URI> addresses = new TreeMap<>();
@@ -56,7 +60,7 @@ final class Links implements Closeable {
         return links;
     }
 
-    /** Copies that find each other, and encrypt. No link is open yet. */
+    /** Creates instances that discover each other and use encryption. The links are not opened yet. */
     static Links ofCopies(int members) {
         Links links = new Links();
         Registry registry = new MemoryRegistry();
@@ -83,7 +87,7 @@ final class Links implements Closeable {
         return "member-" + member;
     }
 
-    /** By number. */
+    /** Returns the endpoints, ordered by member number. */
     List<End> ends() {
         return ends;
     }
@@ -108,7 +112,7 @@ final class Links implements Closeable {
         ends.forEach(end -> end.timer.close());
     }
 
-    /** Carries no packet, so that every link of copies is direct. */
+    /** Drops all packets, so that all links between discovered instances are direct. */
     private record DroppingMailbox(String address) implements Mailbox {
         @Override
         public void open(Consumer<String> receiver) {}

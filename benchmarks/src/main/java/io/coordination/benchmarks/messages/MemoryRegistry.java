@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
-/** The registrations of copies in this JVM. A store has no part in messages over direct links. Safe for any thread. */
+/** An in-memory registry of instances. The store plays no part in messaging over direct links. Thread-safe. */
 final class MemoryRegistry implements Registry {
 
     private final Map<String, Entry> entries = new ConcurrentHashMap<>();

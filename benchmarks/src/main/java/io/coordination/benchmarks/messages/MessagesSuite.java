@@ -15,7 +15,10 @@ import java.util.Set;
 import java.util.function.ToDoubleFunction;
 import org.jgroups.JChannel;
 
-/** Measures messages between instances, and what they say besides their payloads. The environment variable {@code MESSAGES} selects {@linkplain Part parts}. */
+/**
+ * Measures messaging between instances, and its overhead beyond the payloads. The environment variable {@code MESSAGES}
+ * selects the {@linkplain Part parts} to run.
+ */
 public final class MessagesSuite {
 
     private static final int FEW = 3;
@@ -25,7 +28,7 @@ public final class MessagesSuite {
 
     private static final List<Integer> GROWING = List.of(3, 8, 20, 50);
 
-    /** Iterations until what a message goes through is compiled. */
+    /** The number of iterations needed for the JIT to compile the message path. */
     private static final int FIRST_WARM_UP = 20;
 
     private static final int WARM_UP = 5;
@@ -33,12 +36,12 @@ public final class MessagesSuite {
     private static final List<String> COLUMNS = List.of(
             "",
             "messages per second",
-            "of the limit's",
-            "of JGroups'",
-            "until handled, µs",
+            "throughput vs. baseline",
+            "throughput vs. JGroups",
+            "median latency, µs",
             "99th percentile",
-            "times the limit's",
-            "times JGroups'");
+            "latency vs. baseline",
+            "latency vs. JGroups");
 
     private final int rounds;
     private final Duration iteration;
@@ -88,11 +91,11 @@ public final class MessagesSuite {
                 Map<Contender, List<Trial>> trials = measure(contest, bytes, firstWarmUp);
                 page.table(setting, COLUMNS, rows(trials, Contender.JGROUPS));
                 goals.atLeast(
-                        "of the links' throughput, " + setting,
+                        "throughput relative to bare links, " + setting,
                         0.7,
                         ratio(trials, Contender.CAUSAL, Contender.LIMIT, Trial::perSecond));
                 goals.atMost(
-                        "times the links' median, " + setting,
+                        "median latency relative to bare links, " + setting,
                         1.25,
                         ratio(trials, Contender.CAUSAL, Contender.LIMIT, Trial::median));
                 if (members == FEW) {
@@ -116,8 +119,7 @@ public final class MessagesSuite {
         }
         page.list(
                 List.of(
-                        "Encrypted copies: `Discovery` with its defaults and direct links. The copies register in memory, as a store has no part in such messages."
-                                + " The limit does not encrypt.",
+                        "Encrypted: `Discovery` with its defaults and direct links." + " The instances register in memory, because the store plays no part in these" + " messages. The baseline is not encrypted.",
                         "JGroups over TLS: its `tcp.xml` with TLS 1.3 sockets, `" + JGroupsTls.CIPHER_SUITE
                                 + "` and certificates at both ends. Its `SYM_ENCRYPT` cannot use the JDK's AES-GCM, so it would not authenticate messages."));
     }
@@ -134,28 +136,22 @@ public final class MessagesSuite {
     private void goalsBesideJGroups(
             Map<Contender, List<Trial>> trials, Contender ours, Contender jgroups, int bytes, String setting) {
         goals.atLeast(
-                "of JGroups' throughput, " + setting,
+                "throughput relative to JGroups, " + setting,
                 bytes == BYTES.get(0) ? 0.5 : 0.7,
                 ratio(trials, ours, jgroups, Trial::perSecond));
-        goals.atMost("times JGroups' median, " + setting, 1.2, ratio(trials, ours, jgroups, Trial::median));
-        goals.atMost("times JGroups' 99th percentile, " + setting, 1.2, ratio(trials, ours, jgroups, Trial::worst));
+        goals.atMost("median latency relative to JGroups, " + setting, 1.2, ratio(trials, ours, jgroups, Trial::median));
+        goals.atMost("99th percentile latency relative to JGroups, " + setting, 1.2, ratio(trials, ours, jgroups, Trial::worst));
     }
 
     private static List<String> notes() {
         return List.of(
-                "JGroups " + Machine.version(JChannel.class)
-                        + ". All members are in one JVM, and all they say goes over the loopback.",
-                "Messages per second: each member publishes to all others, with at most " + Flood.WINDOW
-                        + " messages under way to the slowest of them. What arrives is counted, at all members together.",
-                "Until handled: one member publishes " + Drip.PER_SECOND
-                        + " messages a second, and nobody else does. From its call until the handler of another member is called; all others together.",
-                "The limit: the links of the product, with a secret and without TLS. A message is handed to each of them. Nothing is ordered between senders, and what a"
-                        + " broken link loses is lost.",
-                "Causal order: `CrossInstanceSynchronizer` with its defaults over the same links. Everything is kept until all have handled it. Members are given"
-                        + " their own messages as well, which is not counted. Handlers read payloads in place, as those of JGroups do.",
-                "JGroups has an easier task: reliable, in the order of each sender, and nothing between senders. It is set up as its `tcp.xml` says, with `TCP_NODELAY`.",
-                "Without brackets: the middle of the rounds; in brackets: the least and the greatest round. Ratios are those of the same"
-                        + " round.");
+                "JGroups " + Machine.version(JChannel.class) + ". All members run in one JVM, and all traffic uses the loopback interface.",
+                "Messages per second: each member publishes to all others, with at most " + Flood.WINDOW + " messages in flight to the slowest receiver." + " The figure is the total received by all members.",
+                "Latency: a single member publishes " + Drip.PER_SECOND + " messages per second. Latency is measured from the publish call until another" + " member's handler is called, across all receivers.",
+                "Baseline: the starter's links, with a secret and without TLS." + " Each message is sent over every link. There is no ordering across senders, and" + " messages lost on a broken link are not resent.",
+                "Causal order: `CrossInstanceSynchronizer` with its defaults over the same links." + " Messages are retained until all members have handled them." + " Members also receive their own messages, which are not counted." + " Handlers read payloads in place, as the JGroups handlers do.",
+                "JGroups offers a weaker guarantee: reliable delivery in per-sender order, with no" + " ordering across senders. It uses its `tcp.xml`, with `TCP_NODELAY`.",
+                "Values are the median of the rounds, with the minimum and maximum in brackets." + " Ratios compare values from the same round.");
     }
 
     private static List<List<String>> rows(Map<Contender, List<Trial>> trials, Contender jgroups) {
@@ -182,16 +178,14 @@ public final class MessagesSuite {
                     members + " members", Spread.number(overhead.perMessage()), Spread.number(overhead.perReport())));
         }
         page.table(
-                "Bytes besides payloads, while two members talk and the others listen",
-                List.of("", "of a message to one member", "of one report of how far a member is"),
+                "Overhead in bytes, with two members publishing and the others only receiving",
+                List.of("", "per message to one member", "per progress report"),
                 rows);
         page.paragraph(
-                "A message names those of whom its sender was given something since its last one, here one, and not those who are silent."
-                        + " Reports go to each member a tenth of a second after something was handled (half a second among 50), or after every 256 messages of one sender, and name all.");
+                "A message lists only the members from which its sender has received something since" + " its previous message (one member here), and omits idle members." + " Progress reports list all members. They are sent to each member 0.1 s after a" + " message was handled (0.5 s with 50 members), or after every 256 messages from one" + " sender.");
         int last = perMessage.size() - 1;
         goals.atMost(
-                "bytes that " + (MEMBERS_IN_MEMORY.get(last) - MEMBERS_IN_MEMORY.get(0))
-                        + " more who are silent add to a message",
+                "bytes that " + (MEMBERS_IN_MEMORY.get(last) - MEMBERS_IN_MEMORY.get(0)) + " additional idle members add to a message",
                 0,
                 Spread.of(List.of(perMessage.get(last) - perMessage.get(0))));
     }
@@ -199,7 +193,7 @@ public final class MessagesSuite {
     private void load(Contest contest) throws Exception {
         List<List<String>> rows = new ArrayList<>();
         for (int rate : List.of(Drip.PER_SECOND, 10 * Drip.PER_SECOND, 100 * Drip.PER_SECOND)) {
-            List<String> row = new ArrayList<>(List.of(Spread.number(rate) + " a second"));
+            List<String> row = new ArrayList<>(List.of(Spread.number(rate) + " per second"));
             for (Contender contender : List.of(Contender.CAUSAL, Contender.JGROUPS)) {
                 Trial trial = contest.atRate(contender, BYTES.get(0), rate, iteration.multipliedBy(2));
                 row.add(Spread.number(trial.median()));
@@ -208,8 +202,8 @@ public final class MessagesSuite {
             rows.add(row);
         }
         page.table(
-                "One of 3 members publishes 100 bytes at a rising rate",
-                List.of("", "until handled, µs", "99th percentile", "JGroups, µs", "its 99th percentile"),
+                "One of 3 members publishes 100 bytes at an increasing rate",
+                List.of("", "median latency, µs", "99th percentile", "JGroups, µs", "JGroups, 99th percentile"),
                 rows);
     }
 
@@ -220,15 +214,15 @@ public final class MessagesSuite {
             rows.add(List.of(members + " members", Spread.number(growth.micros()), Spread.number(growth.bytes())));
         }
         page.table(
-                "All publish 100 bytes to all at once, in memory",
+                "All members publish 100 bytes concurrently, in memory",
                 List.of(
                         "",
-                        "processor time for a message at one receiver, µs",
-                        "bytes besides the payload, reports included"),
+                        "CPU time per message and receiver, µs",
+                        "overhead in bytes, including progress reports"),
                 rows);
     }
 
-    /** Round by round. */
+    /** Computes the ratio for each round. */
     private static Spread ratio(
             Map<Contender, List<Trial>> all, Contender one, Contender other, ToDoubleFunction<Trial> value) {
         return Spread.ofPairs(

@@ -9,19 +9,19 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * What causal order says besides payloads, without what a link adds.
+ * The protocol overhead of causal order, excluding link framing.
  *
- * @param perMessage bytes of one message to one member, but for its payload
- * @param perReport bytes of what one member says to another of how far it is
+ * @param perMessage the bytes of one message to one member, excluding its payload
+ * @param perReport the bytes of one progress report from one member to another
  */
 record Overhead(double perMessage, double perReport) {
 
-    /** Longer than any report, which tells the two from each other. */
+    /** Larger than any progress report, so that messages and reports can be distinguished by size. */
     private static final int PAYLOAD = 16 << 10;
 
     private static final int MESSAGES = 200;
 
-    /** Two members answer each other; the others have published once, and only listen from then on. */
+    /** Two members publish alternately. The other members publish once, and then only receive. */
     static Overhead of(int members) throws InterruptedException {
         Sum messages = new Sum();
         Sum reports = new Sum();
@@ -37,7 +37,8 @@ record Overhead(double perMessage, double perReport) {
         }
         try {
             CausalOrder.start(all);
-            // What the two say first comes after what all others have published, and names them
+            // Skip the first message of the two publishers, which follows the messages of all other members and lists
+            // them
             int before = members + 2;
             for (int i = 0; i < before + MESSAGES; i++) {
                 if (i == before) {
@@ -47,7 +48,7 @@ record Overhead(double perMessage, double perReport) {
                 int publisher = i < members ? i : i % 2;
                 var unused = all.get(publisher).publish(CausalOrder.TOPIC, new byte[PAYLOAD], CausalOrder.PATIENT);
                 long expected = (i + 1L) * members;
-                Patience.until(() -> handled.get() == expected, "all have handled a message");
+                Patience.until(() -> handled.get() == expected, "all members have handled the message");
             }
             return new Overhead(messages.mean() - PAYLOAD, reports.mean());
         } finally {

@@ -5,6 +5,6 @@ enum Part {
     THREE,
     EIGHT,
     MEMORY,
-    /** Runs last, so that its classes do not change how the code of the other parts is compiled. */
+    /** Runs last, so that its classes do not affect JIT compilation of the other parts. */
     ENCRYPTED
 }

@@ -4,11 +4,11 @@ import io.coordination.benchmarks.report.Latencies;
 import java.util.List;
 
 /**
- * One contender in one setting in one round.
+ * The result of one contender in one setting and round.
  *
- * @param perSecond messages that arrived, at all members together
- * @param median microseconds until one is handled
- * @param worst the 99th percentile of the same
+ * @param perSecond the messages received per second by all members together
+ * @param median the median time until a message is handled, in microseconds
+ * @param worst the 99th percentile of that time
  */
 record Trial(double perSecond, double median, double worst) {
 

@@ -10,17 +10,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 
-/** What is on the heap for messages that one member has sent and another has not handled. */
+/** Measures the heap used by messages that one member has sent and another has not yet handled. */
 public final class WaitingMessages {
 
-    /** Bytes of the payload of each. */
+    /** The payload size of each message, in bytes. */
     public static final int PAYLOAD = 100;
 
     private static final long ROOM = 256L << 20;
 
     private WaitingMessages() {}
 
-    /** What both members keep of them, payloads included, and the time to send and handle them. */
+    /**
+     * Returns the memory that both members retain for the messages, including payloads, and the time to send and handle
+     * them.
+     */
     public static Cost measure(int count) throws Exception {
         CountDownLatch measured = new CountDownLatch(1);
         List<CrossInstanceSynchronizer> members = new ArrayList<>();

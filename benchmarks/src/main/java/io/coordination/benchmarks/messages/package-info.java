@@ -1,4 +1,7 @@
-/** Messages to all other instances: in causal order, over bare links, and by JGroups. Begin reading at {@code MessagesSuite}. */
+/**
+ * Benchmarks for broadcasting to all other instances: in causal order, over bare links, and with JGroups. The entry
+ * point is {@code MessagesSuite}.
+ */
 @NullMarked
 package io.coordination.benchmarks.messages;
 

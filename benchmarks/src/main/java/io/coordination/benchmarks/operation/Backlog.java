@@ -9,14 +9,14 @@ import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 
 /**
- * Fills a queue whose only turn is held, and drains it; tells what one more costs when so many are queued already. A program of
- * its own, as a million operations need their heap to themselves.
+ * Fills a queue while its only turn is held, then drains it, and reports the cost of one more operation at each queue
+ * length. Runs as a separate program, because a million operations need their own heap.
  */
 final class Backlog {
 
     static final List<Integer> QUEUED = List.of(0, 1_000, 100_000, 1_000_000);
 
-    /** How many are timed at each length of the queue. */
+    /** The number of operations that are timed at each queue length. */
     private static final int PROBE = 1_000;
 
     private static final int MOST = 1_000_000 + PROBE;
@@ -31,10 +31,10 @@ final class Backlog {
 
     private Backlog() {}
 
-    /** What it cost at one length of the queue, in nanoseconds. */
+    /** The cost at one queue length, in nanoseconds. */
     record Cost(double submitting, double taking) {}
 
-    /** The arguments: whether it is the limit that is measured. Prints the middle of several passes. */
+    /** The only argument is whether to measure the baseline. Prints the median of several passes. */
     public static void main(String[] arguments) throws InterruptedException {
         boolean limit = Boolean.parseBoolean(arguments[0]);
         Map<Integer, List<Cost>> all = new TreeMap<>();
@@ -52,7 +52,7 @@ final class Backlog {
                 + Spread.of(costs.stream().map(Cost::taking).toList()).median()));
     }
 
-    /** By the length of the queue. */
+    /** Parses the output into costs by queue length. */
     static Map<Integer, Cost> read(String output) {
         Map<Integer, Cost> costs = new TreeMap<>();
         output.lines().filter(line -> line.startsWith("queued=")).forEach(line -> {
@@ -61,12 +61,12 @@ final class Backlog {
                     Integer.valueOf(values[0]), new Cost(Double.parseDouble(values[1]), Double.parseDouble(values[2])));
         });
         if (!costs.keySet().containsAll(QUEUED)) {
-            throw new IllegalStateException("Of " + QUEUED + " there is only " + costs.keySet() + " in:\n" + output);
+            throw new IllegalStateException("Expected results for " + QUEUED + ", but found only " + costs.keySet() + " in:\n" + output);
         }
         return costs;
     }
 
-    /** The calling thread submits; when it is done the body that holds the turn is let go. */
+    /** Submits on the calling thread, and then releases the body that holds the turn. */
     private Map<Integer, Cost> measure(PriorityQueueing queue) throws InterruptedException {
         Gate gate = Gate.closed(queue);
         Map<Integer, Double> submitting = new TreeMap<>();
@@ -88,12 +88,12 @@ final class Backlog {
     private void submit(PriorityQueueing queue, int from, int to) {
         for (int number = from; number < to; number++) {
             if (queue.submit(PRIORITIES[number % PRIORITIES.length], this::take).isDone()) {
-                throw new IllegalStateException("Nothing is to run while the turn is held.");
+                throw new IllegalStateException("No operation must run while the turn is held.");
             }
         }
     }
 
-    /** One at a time, so without any lock. The first of all only begins the time. */
+    /** Runs sequentially, so no lock is needed. The very first call only starts the clock. */
     private boolean take() {
         if (left % PROBE == 0) {
             leftAt[left / PROBE] = System.nanoTime();

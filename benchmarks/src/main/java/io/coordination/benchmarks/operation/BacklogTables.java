@@ -13,10 +13,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.ToDoubleFunction;
 
-/** What one more costs as the queue grows, of the limit and of operations in turns. */
+/** Compares the cost of one more queued task as the queue grows, for the baseline pool and for operations. */
 final class BacklogTables {
 
-    /** A million operations and what they are beside, with as much again to collect. */
+    /**
+     * Enough for a million operations and their associated objects, plus the same again as garbage collection headroom.
+     */
     private static final List<String> HEAP = List.of("-Xms3g", "-Xmx3g");
 
     private static final int FEW = 1_000;
@@ -30,19 +32,18 @@ final class BacklogTables {
             pool.add(run(true));
             operations.add(run(false));
             System.out.println(
-                    "Backlog, round " + (round + 1) + ": " + pool.get(round) + " beside " + operations.get(round));
+                    "Backlog, round " + (round + 1) + ": " + pool.get(round) + " vs. " + operations.get(round));
         }
     }
 
     void addTo(Page page, Goals goals) {
-        table(page, "One more in the queue, of mixed priorities, in nanoseconds", Cost::submitting);
-        table(page, "The next one taken out of the queue and run, nothing to do, in nanoseconds", Cost::taking);
+        table(page, "Time to enqueue one more, with mixed priorities, in nanoseconds", Cost::submitting);
+        table(page, "Time to dequeue and run the next one, with an empty body, in nanoseconds", Cost::taking);
         page.paragraph(
-                "Each in a JVM of its own with 3 GiB of heap, with meters: the only turn is held while the queue grows, then it drains."
-                        + " The middle of five times 1,000 at each length.");
+                "Each runs in its own JVM with 3 GiB of heap, with meters." + " The only turn is held while the queue grows, and then the queue drains." + " Values are the median of five samples of 1,000 at each length.");
         // The logarithm of a million is twice that of a thousand.
         goals.atMost(
-                "one more in a queue of 1,000,000, in times that of 1,000: as the logarithm grows",
+                "enqueue cost at length 1,000,000 relative to length 1,000 (logarithmic growth)",
                 2,
                 Spread.ofPairs(
                         values(operations, MANY, Cost::submitting),
@@ -61,7 +62,7 @@ final class BacklogTables {
                     Spread.of(own).inWords(),
                     Spread.ofPairs(own, limit, (mine, theirs) -> mine / theirs).inWords()));
         }
-        page.table(heading, List.of("", "pool (reference)", "**operations**", "times the reference"), rows);
+        page.table(heading, List.of("", "pool (reference)", "**operations**", "relative to the reference"), rows);
     }
 
     private static List<Double> values(List<Map<Integer, Cost>> all, int queued, ToDoubleFunction<Cost> value) {

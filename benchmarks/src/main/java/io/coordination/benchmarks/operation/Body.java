@@ -4,7 +4,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
-/** What is done in a turn. */
+/** The work that is done in a turn. */
 public enum Body implements Supplier<Integer> {
     NOTHING {
         @Override
@@ -12,7 +12,7 @@ public enum Body implements Supplier<Integer> {
             return 1;
         }
     },
-    /** A millisecond without the processor, as one that waits for a database. */
+    /** Parks for a millisecond, like a body that waits for a database. */
     PARKED {
         @Override
         public Integer get() {
@@ -23,7 +23,7 @@ public enum Body implements Supplier<Integer> {
             return 1;
         }
     },
-    /** A millisecond of the processor. */
+    /** Uses the CPU for a millisecond. */
     BUSY {
         @Override
         public Integer get() {

@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
 
-/** Operations that depend on others in some shape, all of which have the same number of operations and of dependencies. */
+/**
+ * Shapes of dependency graphs. All shapes have the same number of operations and, except for {@link #NONE}, of
+ * dependencies.
+ */
 enum Edges {
     NONE("no dependencies") {
         @Override
@@ -15,13 +18,13 @@ enum Edges {
             return operation;
         }
     },
-    CHAIN("a chain: each on the one before") {
+    CHAIN("a chain: each depends on the previous one") {
         @Override
         Operation<?> connect(Operation<?> operation, int number) {
             return number == 0 ? operation : operation.dependsOn(id(number - 1));
         }
     },
-    ONE_ON_ALL("one on 10,000") {
+    ONE_ON_ALL("one depends on 10,000") {
         @Override
         Operation<?> connect(Operation<?> operation, int number) {
             return number < COUNT
@@ -30,7 +33,7 @@ enum Edges {
                             IntStream.range(0, COUNT).mapToObj(Edges::id).toArray(String[]::new));
         }
     },
-    ALL_ON_ONE("10,000 on one") {
+    ALL_ON_ONE("10,000 depend on one") {
         @Override
         Operation<?> connect(Operation<?> operation, int number) {
             return number == 0 ? operation : operation.dependsOn(id(0));
@@ -46,15 +49,15 @@ enum Edges {
     }
 
     /**
-     * What so many operations took.
+     * The total cost of the operations.
      *
-     * @param submitting nanoseconds of the submission, one by one or all together
-     * @param running nanoseconds from then until the last body has run
-     * @param bytes by which the heap has grown, operations included
+     * @param submitting the nanoseconds to submit them, individually or as a batch
+     * @param running the nanoseconds from then until the last body has run
+     * @param bytes the heap growth, including the operations
      */
     record Cost(double submitting, double running, double bytes) {
 
-        /** For one dependency, beyond those of operations without. */
+        /** Returns the cost per dependency, beyond the cost of operations without dependencies. */
         Cost perEdge(Cost without) {
             return new Cost(
                     (submitting - without.submitting) / COUNT,
@@ -62,7 +65,7 @@ enum Edges {
                     (bytes - without.bytes) / COUNT);
         }
 
-        /** For one operation. */
+        /** Returns the cost per operation. */
         Cost perOperation() {
             return new Cost(submitting / (COUNT + 1), running / (COUNT + 1), bytes / (COUNT + 1));
         }
@@ -72,7 +75,7 @@ enum Edges {
         return label;
     }
 
-    /** By an executor of its own, as ids of operations that are over stay known. */
+    /** Uses a new executor, because an executor remembers the ids of finished operations. */
     Cost measure(boolean together) throws InterruptedException {
         try (Operations queue = Operations.withMeters(2 * COUNT)) {
             CountDownLatch done = new CountDownLatch(COUNT + 1);

@@ -21,7 +21,7 @@ import org.openjdk.jmh.annotations.TearDown;
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
 public class ExecuteBenchmark {
 
-    /** On two cores 64 threads may wait for long; a benchmark of waiting must not end by giving up. */
+    /** On two cores, 64 threads may wait a long time, and the benchmark must not fail with a timeout. */
     private static final Duration PATIENCE = Duration.ofMinutes(5);
 
     private static final int CAPACITY = 1024;

@@ -10,7 +10,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
 
-/** Failsafe's bulkhead of one around its time-out, on a thread. */
+/** A Failsafe bulkhead with one permit around a Failsafe timeout, running on a single thread. */
 final class FailsafePool implements WorkerQueue {
 
     private final ExecutorService threads = Executors.newFixedThreadPool(1);

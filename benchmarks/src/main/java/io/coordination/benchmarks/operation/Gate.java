@@ -4,7 +4,7 @@ import io.coordination.operation.Priority;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 
-/** Holds the only turn of a queue until it is opened, so that whatever is submitted meanwhile stays queued. */
+/** Holds the only turn of a queue until it is opened, so that everything submitted in the meantime stays queued. */
 final class Gate {
 
     private final CountDownLatch entered = new CountDownLatch(1);
@@ -12,13 +12,13 @@ final class Gate {
 
     private Gate() {}
 
-    /** Returns when the turn is held. */
+    /** Creates a closed gate, and returns once it holds the turn. */
     static Gate closed(PriorityQueueing queue) throws InterruptedException {
         Gate gate = new Gate();
         Future<?> holder = queue.submit(Priority.CRITICAL, gate::pass);
         gate.entered.await();
         if (holder.isDone()) {
-            throw new IllegalStateException("The body that is to hold the turn has ended.");
+            throw new IllegalStateException("The body that should hold the turn has already ended.");
         }
         return gate;
     }

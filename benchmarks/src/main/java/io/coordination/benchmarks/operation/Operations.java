@@ -13,7 +13,9 @@ import io.micrometer.observation.ObservationRegistry;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
 
-/** The executor of operations, one at a time. Makes an operation for each body, as applications do. */
+/**
+ * An operation executor that runs one operation at a time. Creates a new operation for each body, as applications do.
+ */
 final class Operations implements PriorityQueueing {
 
     private static final String NAME = "benchmark";
@@ -24,7 +26,7 @@ final class Operations implements PriorityQueueing {
         executor = builder.build();
     }
 
-    /** As the starter has them where an application has a registry of meters and none of observations. */
+    /** Configures meters as the starter does for an application with a meter registry and no observation registry. */
     static Operations withMeters(int capacity) {
         SimpleMeterRegistry registry = new SimpleMeterRegistry();
         OperationMeters meters = new OperationMeters(NAME);
@@ -49,7 +51,7 @@ final class Operations implements PriorityQueueing {
         return executor;
     }
 
-    /** On the calling thread. */
+    /** Runs the body on the calling thread. */
     Object execute(Supplier<?> body) throws InterruptedException {
         return executor.execute(operation(body));
     }

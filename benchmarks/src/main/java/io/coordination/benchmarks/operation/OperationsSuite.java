@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import org.openjdk.jmh.runner.RunnerException;
 
-/** Compares operations with what runs one at a time elsewhere, and weighs them. */
+/** Compares operations with other ways of running tasks one at a time, and measures their memory use. */
 public final class OperationsSuite {
 
     private static final List<Integer> THREADS = List.of(1, 8, 64);
@@ -22,7 +22,7 @@ public final class OperationsSuite {
     private static final Subject SUBMITTED = submit("operations", "**`submit`**, with meters");
 
     private static final List<Subject> SUBMITTING = List.of(
-            submit("priorityPool", "`ThreadPoolExecutor` of one over a `PriorityBlockingQueue` (reference)"),
+            submit("priorityPool", "single-threaded `ThreadPoolExecutor` with a `PriorityBlockingQueue` (reference)"),
             SUBMITTED,
             submit("operationsWithoutMeters", "**`submit`**, without meters"),
             submit("resilience4j", "Resilience4j, `ThreadPoolBulkhead` and `TimeLimiter`"),
@@ -37,10 +37,10 @@ public final class OperationsSuite {
 
     private final int rounds;
     private final Comparison comparison;
-    private final Page page = new Page("Operations in turns");
+    private final Page page = new Page("Sequential operations");
     private final Goals goals = new Goals();
 
-    /** So many rounds, and what compares in as many. */
+    /** Creates a suite with the given number of rounds. The comparison must use the same number. */
     public OperationsSuite(int rounds, Comparison comparison) {
         this.rounds = rounds;
         this.comparison = comparison;
@@ -50,22 +50,22 @@ public final class OperationsSuite {
         page.list(notes());
         for (int threads : THREADS) {
             goals.atLeast(
-                    "of the pool's throughput, nothing to do, " + submitters(threads),
+                    "throughput relative to the pool, empty body, " + submitters(threads),
                     0.25,
-                    submitting("Submit and await, nothing to do", Body.NOTHING, threads)
+                    submitting("Submit and await, empty body", Body.NOTHING, threads)
                             .throughput(SUBMITTED));
         }
         for (int threads : THREADS) {
             goals.atLeast(
-                    "of the pool's throughput, 1 ms without the processor, " + submitters(threads),
+                    "throughput relative to the pool, body parked for 1 ms, " + submitters(threads),
                     0.95,
-                    submitting("Submit and await, 1 ms without the processor", Body.PARKED, threads)
+                    submitting("Submit and await, body parked for 1 ms", Body.PARKED, threads)
                             .throughput(SUBMITTED));
         }
-        submitting("Submit and await, 1 ms of the processor", Body.BUSY, 8);
+        submitting("Submit and await, body busy for 1 ms", Body.BUSY, 8);
         for (int threads : THREADS) {
             String label =
-                    "On the calling thread, nothing to do, " + (threads == 1 ? "1 thread" : threads + " threads");
+                    "On the calling thread, empty body, " + (threads == 1 ? "1 thread" : threads + " threads");
             comparison.addTo(page, EXECUTING, new Setting(label, threads, Map.of()));
         }
         new BacklogTables(rounds).addTo(page, goals);
@@ -89,16 +89,12 @@ public final class OperationsSuite {
         return List.of(
                 "Resilience4j " + Machine.version(ThreadPoolBulkhead.class) + ", Failsafe "
                         + Machine.version(Failsafe.class) + ". All run one body at a time.",
-                "Submitted and not awaited yet are " + SubmitBenchmark.IN_FLIGHT
-                        + " at most, shared by the submitters: of one, 64; of 64, one each. No queue is ever full.",
-                "Time is that of all threads together: the run divided by all bodies in it. A throughput is the inverse.",
-                "The pool is here as the limit of the machine: it has no time-out, no report, no rollback, no dependencies. Its queue"
-                        + " is bounded by a semaphore and kept in order by a number, as the JDK's queue is not stable.",
-                "Operations have the default time-out of 30 s; so have Resilience4j and Failsafe where a body is submitted."
-                        + " Meters are those of the starter, in a registry of Micrometer; nothing is observed or traced.",
-                "Neither Resilience4j nor Failsafe knows priorities or records meters here.",
-                "The timer that Resilience4j is given forgets time-outs of bodies that end in time; by default it would keep each for 30 s,"
-                        + " and the heap would be full of them.");
+                "At most " + SubmitBenchmark.IN_FLIGHT + " bodies are in flight, shared among the submitters: 64 for a single submitter, and" + " one each for 64 submitters. No queue is ever full.",
+                "Times cover all threads together: the duration of the run divided by the number of" + " bodies. Throughput is the inverse.",
+                "The pool shows what the machine can do: it has no timeouts, reports, rollbacks or" + " dependencies. Its queue is bounded by a semaphore and ordered by a sequence number," + " because the JDK's queue is not stable.",
+                "Operations use the default timeout of 30 s, as do Resilience4j and Failsafe for" + " submitted bodies. The starter's meters are bound to a Micrometer registry; nothing" + " is observed or traced.",
+                "Neither Resilience4j nor Failsafe uses priorities or records meters here.",
+                "The timer for Resilience4j removes the timeouts of bodies that finish in time." + " By default, it would keep each for 30 s and fill the heap.");
     }
 
     private static Subject submit(String method, String label) {

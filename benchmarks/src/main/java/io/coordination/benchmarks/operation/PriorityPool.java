@@ -10,7 +10,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
-/** The limit: the JDK's pool of one thread over its queue by priority, made stable by numbers and bounded by a semaphore. */
+/**
+ * The baseline: a single-threaded JDK pool with a priority queue, made stable by sequence numbers and bounded by a
+ * semaphore.
+ */
 final class PriorityPool implements PriorityQueueing {
 
     private final Semaphore room;
@@ -53,7 +56,7 @@ final class PriorityPool implements PriorityQueueing {
         }
 
         @Override
-        @SuppressWarnings("EnumOrdinal") // declared from the most urgent to the least
+        @SuppressWarnings("EnumOrdinal") // the constants are declared from highest to lowest priority
         public int compareTo(Task other) {
             return priority == other.priority
                     ? Long.compare(number, other.number)

@@ -6,12 +6,12 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import java.util.function.BiFunction;
 
-/** What one queued body weighs on the heap, whose submitter keeps nothing of it. */
+/** Measures the heap used by one queued body when the submitter keeps no reference to it. */
 final class QueueWeight {
 
     private static final int QUEUED = 100_000;
 
-    /** Enough for what a queue has once, and too few to grow its arrays. */
+    /** Enough to trigger a queue's one-time allocations, but too few to grow its arrays. */
     private static final int WARM_UP = 100;
 
     private static final Priority[] PRIORITIES = Priority.values();
@@ -26,7 +26,7 @@ final class QueueWeight {
         return of(queue, (number, done) -> queue.submit(PRIORITIES[number % PRIORITIES.length], () -> count(done)));
     }
 
-    /** Closes the queue. */
+    /** Measures the bytes per queued body, and closes the queue. */
     private static double of(PriorityQueueing queue, BiFunction<Integer, CountDownLatch, Future<?>> submit)
             throws InterruptedException {
         try (queue) {
@@ -42,7 +42,7 @@ final class QueueWeight {
         long before = Heap.used();
         for (int i = 0; i < count; i++) {
             if (submit.apply(i, done).isDone()) {
-                throw new IllegalStateException("Nothing is to run while the turn is held.");
+                throw new IllegalStateException("No operation must run while the turn is held.");
             }
         }
         long grown = Heap.grownSince(before, queue);

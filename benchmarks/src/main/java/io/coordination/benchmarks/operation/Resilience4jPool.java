@@ -7,7 +7,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.function.Supplier;
 
-/** Resilience4j's bulkhead of one thread, with its limit of the time. */
+/** A single-threaded Resilience4j bulkhead with a time limiter. */
 final class Resilience4jPool implements WorkerQueue {
 
     private final ThreadPoolBulkhead bulkhead;
@@ -22,7 +22,7 @@ final class Resilience4jPool implements WorkerQueue {
                         .maxThreadPoolSize(1)
                         .queueCapacity(capacity)
                         .build());
-        // Else the time-outs of all that ended in the last 30 s fill the heap.
+        // Otherwise, the timeouts of all bodies that finished in the last 30 s would fill the heap
         timer.setRemoveOnCancelPolicy(true);
     }
 
@@ -37,7 +37,7 @@ final class Resilience4jPool implements WorkerQueue {
         try {
             bulkhead.close();
         } catch (Exception e) {
-            throw new IllegalStateException("The bulkhead did not close.", e);
+            throw new IllegalStateException("Failed to close the bulkhead.", e);
         } finally {
             timer.shutdownNow();
         }

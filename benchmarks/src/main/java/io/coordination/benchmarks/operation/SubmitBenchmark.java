@@ -18,7 +18,10 @@ import org.openjdk.jmh.annotations.TearDown;
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
 public class SubmitBenchmark {
 
-    /** How many are submitted and not awaited yet, by all threads together; fewer than any of the queues takes. */
+    /**
+     * The number of bodies submitted but not yet awaited, across all threads. This is below the capacity of every
+     * queue.
+     */
     static final int IN_FLIGHT = 64;
 
     private static final int CAPACITY = 1024;
@@ -32,7 +35,10 @@ public class SubmitBenchmark {
     private final WorkerQueue bulkhead = new Resilience4jPool(CAPACITY);
     private final WorkerQueue failsafe = new FailsafePool();
 
-    /** One thread does this while others may still await what they submitted: all runs in order, so theirs before the last. */
+    /**
+     * One thread runs this while other threads may still be awaiting their bodies. Bodies run in order, so theirs
+     * finish before the final one submitted here.
+     */
     @TearDown
     public void close() throws InterruptedException, ExecutionException {
         for (WorkerQueue queue : List.of(pool, metered, unmetered, bulkhead, failsafe)) {

@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.ToDoubleFunction;
 
-/** What queued operations and their dependencies weigh and cost. */
+/** Reports the memory and time that queued operations and their dependencies cost. */
 final class WeightTables {
 
     private static final int CAPACITY = 200_000;
 
-    /** A pass is only 10,000 operations: so many go by before all of it is compiled. */
+    /** A pass has only 10,000 operations, so the JIT needs many passes to compile everything. */
     private static final int WARM_UP = 40;
 
     private static final int PASSES = 15;
@@ -22,8 +22,8 @@ final class WeightTables {
 
     static void addTo(Page page) throws InterruptedException {
         page.table(
-                "Bytes of heap for a queued body, of 100,000",
-                List.of("", "of one priority", "of mixed priorities"),
+                "Heap bytes per queued body, with 100,000 queued",
+                List.of("", "single priority", "mixed priorities"),
                 List.of(
                         List.of(
                                 "a `FutureTask` in a `PriorityBlockingQueue` (reference)",
@@ -36,8 +36,7 @@ final class WeightTables {
         edges(page, false, "Dependencies, submitted one by one");
         edges(page, true, "Dependencies, submitted together");
         page.paragraph(
-                "10,001 operations with ids, and 10,000 dependencies between them; the figures for one dependency are what it"
-                        + " adds to operations without. Bytes are those of the operations as well, which name on what they depend.");
+                "10,001 operations with ids, and 10,000 dependencies between them." + " The figures per dependency are the extra cost compared with independent operations." + " Bytes include the operations themselves, which list their dependencies.");
     }
 
     private static void edges(Page page, boolean together, String heading) throws InterruptedException {
@@ -55,7 +54,7 @@ final class WeightTables {
         }
         List<List<String>> rows = new ArrayList<>();
         all.forEach((shape, costs) -> rows.add(List.of(
-                shape.label() + (shape == Edges.NONE ? ", for one operation" : ", for one dependency"),
+                shape.label() + (shape == Edges.NONE ? ", per operation" : ", per dependency"),
                 words(costs, Edges.Cost::submitting),
                 words(costs, Edges.Cost::running),
                 words(costs, Edges.Cost::bytes))));

@@ -11,22 +11,22 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.infra.BenchmarkParams;
 
-/** What one thread has submitted and not awaited yet. */
+/** The bodies that one thread has submitted but not yet awaited. */
 @State(Scope.Thread)
 public class Window {
 
     private final Queue<Future<?>> pending = new ArrayDeque<>();
     private int size = 1;
 
-    /** All threads together have the same number in flight, whatever their number. */
+    /** Divides the window among the threads, so that the total in flight does not depend on the thread count. */
     @Setup
     public void share(BenchmarkParams params) {
         size = Math.max(1, SubmitBenchmark.IN_FLIGHT / params.getThreads());
     }
 
     /**
-     * Submits one more and awaits the oldest; the first of an iteration submits as many as there may be. So as many bodies have run in
-     * an iteration as were counted.
+     * Submits one more body and awaits the oldest. The first call of an iteration fills the window. As a result, an
+     * iteration runs as many bodies as it counts.
      */
     void move(WorkerQueue queue, Body body) throws InterruptedException, ExecutionException {
         while (pending.size() < size) {
@@ -35,7 +35,7 @@ public class Window {
         pending.remove().get();
     }
 
-    /** Else they would run before the next iteration begins, and be counted in it. */
+    /** Otherwise, the pending bodies would spill over into the next iteration and be counted there. */
     @TearDown(Level.Iteration)
     public void awaitAll() throws InterruptedException, ExecutionException {
         while (!pending.isEmpty()) {

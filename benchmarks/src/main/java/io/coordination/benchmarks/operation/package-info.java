@@ -1,4 +1,7 @@
-/** What operations in turns cost, beside a pool of one thread with a queue by priority, and beside peers. */
+/**
+ * Measures the cost of sequential operations, compared with a single-threaded pool with a priority queue and with
+ * similar libraries.
+ */
 @NullMarked
 package io.coordination.benchmarks.operation;
 
