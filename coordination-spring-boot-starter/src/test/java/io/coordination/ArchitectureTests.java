@@ -35,7 +35,7 @@ import org.springframework.scheduling.TaskScheduler;
         importOptions = ArchitectureTests.MainOfThisModule.class)
 class ArchitectureTests {
 
-    /** Every public type of the starter, one a line: public means meant to be public. */
+    /** All public types of the starter, one per line, so that no type becomes public by accident. */
     private static final String PUBLIC_TYPES = """
             io.coordination.annotation.AtomicOperation
             io.coordination.annotation.CausalListener
@@ -256,7 +256,7 @@ class ArchitectureTests {
             .should()
             .beStatic();
 
-    /** Beans of these types make Spring Boot's own back off, and an application would lose its executors. */
+    /** Beans of these types make Spring Boot's own beans back off, so the application would lose its executors. */
     @ArchTest
     static final ArchRule noBeanTakesThePlaceOfAnExecutorOfTheApplication = methods()
             .that()
@@ -269,7 +269,7 @@ class ArchitectureTests {
     @ArchTest
     static final ArchRule nothingIsScannedFor = noClasses().should().beAnnotatedWith(ComponentScan.class);
 
-    /** A voter needs no server but its own sockets. */
+    /** A voter uses its own sockets and must not require a web server. */
     @ArchTest
     static final ArchRule linksNeedNoServer = noClasses()
             .that()

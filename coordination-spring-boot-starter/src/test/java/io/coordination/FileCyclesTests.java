@@ -13,7 +13,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Files use each other in a cycle only if they do one job together. */
+/** Verifies that dependency cycles exist only between files that share a single responsibility. */
 class FileCyclesTests {
 
     private static final List<String> ONE_JOB = List.of(
@@ -26,12 +26,12 @@ class FileCyclesTests {
             "PeerSynchronizer SynchronizerBuilder TransactionalSynchronizer",
             "StateDefinition StateDefinitionBuilder",
             "Transition TransitionBuilder TransitionContext",
-            // Values whose public signatures name each other, with their validation
+            // Value types whose public signatures refer to each other, and their validators
             "AsyncOperationBody Dependency DependencyOrder InterceptedCall Operation OperationBody OperationContext OperationHandle OperationInterceptor OperationReport RollbackReport",
             "CoordinationProperties PeerRules PropertyRules",
             "LockNotAcquiredException Refusal",
             "TransitionFailedException TransitionResult",
-            // A sealed type and its alternatives
+            // A sealed type and its implementations
             "Dialect H2Dialect MySqlDialect OtherDialect PostgresDialect",
             // The state of one operation, claim or handle
             "Caller Run Step Turn Undoing Wait",

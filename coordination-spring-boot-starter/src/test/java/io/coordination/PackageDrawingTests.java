@@ -16,13 +16,13 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** The drawing in CONTRIBUTING.md shows which package uses which, as it is. */
+/** Verifies that the diagram in CONTRIBUTING.md matches the actual package dependencies. */
 class PackageDrawingTests {
 
     private static final Pattern ARROW = Pattern.compile("(?m)^ *(\\w+) --> (\\w+(?: & \\w+)*)$");
     private static final String ROOT = "io.coordination.";
 
-    /** Every package may use them, so they are not drawn. */
+    /** Packages that every other package may use, and that the diagram therefore omits. */
     private static final Set<String> EVERYWHERE = Set.of("time", "runtime");
 
     @Test
@@ -53,7 +53,7 @@ class PackageDrawingTests {
         return used;
     }
 
-    /** The first package below the root; empty for the root and what is outside. */
+    /** Returns the first package name below the root, or an empty string for the root package and external types. */
     private static String part(JavaClass type) {
         String name = type.getPackageName() + ".";
         return name.startsWith(ROOT) && name.length() > ROOT.length()

@@ -5,11 +5,11 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 
-/** The classes of core and starter, read once. */
+/** The production classes of the core and starter modules, imported once. */
 final class ProductClasses {
 
     static final JavaClasses ALL = ArchConfiguration.withThreadLocalScope(settings -> {
-        // Libraries are only named, as reading them takes seconds
+        // Do not resolve library classes, because importing them takes seconds
         settings.setResolveMissingDependenciesFromClassPath(false);
         return new ClassFileImporter()
                 .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)

@@ -13,10 +13,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * What stands between two fences on a page, unless the line before them is {@code <!-- fragment -->}.
+ * A fenced code block on a documentation page. Blocks preceded by {@code <!-- fragment -->} are excluded.
  *
- * @param page Path below the directory of the project.
- * @param line Where its text begins.
+ * @param page the path of the page, relative to the project directory
+ * @param line the line on which the code starts
  */
 record Example(String page, long line, String language, String text) {
 
@@ -51,7 +51,7 @@ record Example(String page, long line, String language, String text) {
         }
     }
 
-    /** {@code durable-messages.md} is {@code DurableMessages}. */
+    /** Converts the file name to camel case: {@code durable-messages.md} becomes {@code DurableMessages}. */
     String titleOfPage() {
         String file = page.substring(page.lastIndexOf('/') + 1, page.lastIndexOf('.'));
         return Pattern.compile("(?:^|-)(\\w)")

@@ -7,8 +7,8 @@ import java.util.stream.Collectors;
 import javax.tools.SimpleJavaFileObject;
 
 /**
- * A Java example as a class. What begins like a member of a class is one; the rest is the body of a method.  Around it are
- * the imports below, its own, and the members of {@link Surroundings}.
+ * Wraps a Java example in a class. Blocks that start like a class member become members; all others form the body of a
+ * method. The example can use the imports below, its own imports, and the members of {@link Surroundings}.
  */
 final class ExampleClass extends SimpleJavaFileObject {
 
@@ -45,7 +45,7 @@ final class ExampleClass extends SimpleJavaFileObject {
 
     private static final Pattern OWN_IMPORT = Pattern.compile("^import .*;", Pattern.MULTILINE);
 
-    /** Blank lines are between these, except where the next line is indented. */
+    /** Blocks are separated by blank lines, except where the next line is indented. */
     private static final Pattern BETWEEN_PIECES = Pattern.compile("\n\n(?=[^\\s}])");
 
     private static final Pattern MEMBER =
@@ -83,7 +83,7 @@ final class ExampleClass extends SimpleJavaFileObject {
         return source;
     }
 
-    /** The place on the page from which a line of the source comes. */
+    /** Maps a line of the generated source to its location on the page. */
     String placeOf(long lineOfSource) {
         return example.at((lineOfSource - 2) % lines);
     }

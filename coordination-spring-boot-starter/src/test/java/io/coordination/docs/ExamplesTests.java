@@ -42,7 +42,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.io.ByteArrayResource;
 
-/** Examples on the pages of {@code docs} and in the README are right: code runs in an application, and properties exist. */
+/** Verifies the examples in {@code docs} and the README: the code runs in an application, and the properties exist. */
 class ExamplesTests {
 
     private static final Pattern WORK = Pattern.compile("(?:orders|payments|seats)\\.(?!refund)(\\w+)\\(");
@@ -69,7 +69,7 @@ class ExamplesTests {
                             "coordination.peers.enabled=false",
                             "coordination.election.groups.expiry.priority=0",
                             "coordination.messages.topics.sales.publish=durable",
-                            // The end of the application waits for the minimum hold of an example
+                            // Shutdown would otherwise wait for the minimum hold time of an example
                             "spring.lifecycle.timeout-per-shutdown-phase=200ms",
                             "spring.datasource.generate-unique-name=true")
                     .run(context -> {
@@ -87,7 +87,10 @@ class ExamplesTests {
         }
     }
 
-    /** A listener of orders gets one as a message. Other listeners get what their example publishes. */
+    /**
+     * Invokes an example method. An order listener is sent an order message; other listeners receive the messages that
+     * their example publishes.
+     */
     private static void call(Method method, ApplicationContext context) throws Exception {
         CausalListener listener = method.getAnnotation(CausalListener.class);
         if (listener != null && method.getParameterTypes()[0] == Surroundings.Order.class) {

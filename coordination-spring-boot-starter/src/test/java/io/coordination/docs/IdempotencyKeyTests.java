@@ -32,7 +32,7 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The example of the manual for an {@code Idempotency-Key} header. */
+/** Tests the manual's example for the {@code Idempotency-Key} header. */
 class IdempotencyKeyTests {
 
     @Configuration(proxyBeanMethods = false)

@@ -14,12 +14,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The documentation says which test shows what is promised. Each of them is there. */
+/** The documentation cites the test for each guarantee. Verifies that all cited tests exist. */
 class NamedTestsTests {
 
     private static final Path PROJECT = Path.of("..");
 
-    /** A class, with or without one of its methods; or a method alone, which has more words than other names have. */
+    /**
+     * Matches a test class, optionally with a method, or a bare method name, which is recognized by having at least
+     * five words.
+     */
     private static final Pattern TEST =
             Pattern.compile("`(?:(\\w+(?:Tests|Contract))(?:\\.(\\w+))?|([a-z]+(?:[A-Z][a-z]*){4,}))`");
 

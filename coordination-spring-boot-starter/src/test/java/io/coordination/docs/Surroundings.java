@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.springframework.beans.factory.annotation.Autowired;
 
-/** The names that {@linkplain ExampleClass examples} use and do not define. */
+/** Provides the names that {@linkplain ExampleClass examples} use without defining them. */
 public abstract class Surroundings {
     static final Order ORDER = new Order(17, "ada");
 
@@ -70,7 +70,7 @@ public abstract class Surroundings {
         PAY
     }
 
-    /** The work of the application. It notes that an example has reached it. */
+    /** The business logic of the application. Records the calls that examples make. */
     public static class Shop {
 
         final List<String> done = new CopyOnWriteArrayList<>();

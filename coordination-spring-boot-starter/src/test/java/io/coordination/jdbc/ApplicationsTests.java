@@ -21,7 +21,7 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 
-/** Two applications with tables of the same name in one database. */
+/** Tests two applications that use the same tables in one database. */
 @ParameterizedClass
 @StoreSource
 class ApplicationsTests {
@@ -47,7 +47,7 @@ class ApplicationsTests {
         assertThat(apart).containsExactly(false, false, false);
     }
 
-    /** Whether the second application is free to do what the first one has done. */
+    /** Returns, for locks, tokens and states, whether the second application can repeat what the first one did. */
     private List<Boolean> sellInBoth(String prefix, String removed) throws Exception {
         for (String script : List.of(LockTable.SCRIPT, FenceTable.SCRIPT, StateTable.SCRIPT)) {
             RealDatabase.run(

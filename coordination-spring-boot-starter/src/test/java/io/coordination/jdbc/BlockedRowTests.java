@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
-/** An operator has changed the row of one lock, and has not committed. */
+/** Tests the case where an operator has updated the row of one lock without committing. */
 @ParameterizedClass
 @StoreSource
 @Timeout(120)

@@ -40,7 +40,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.TransactionException;
 
-/** What we write in a database, from each place from which an application may call us. */
+/** Tests the starter's database writes from every transactional context in which an application may call it. */
 @ParameterizedClass(name = "{0}, auto-commit {1}")
 @StoreSource({
     "H2, true",
@@ -55,8 +55,9 @@ import org.springframework.transaction.TransactionException;
 class CallersTransactionTests {
 
     /**
-     * The same for every database and pool. Kept: it stays. Undone: it goes with the transaction. Refused: the caller is given an exception, and nothing is written. Either: kept or refused, as
-     * some databases refuse every statement there.
+     * The expected outcomes, identical for every database and pool. Kept: the write persists. Undone: the write is
+     * rolled back with the transaction. Refused: the caller receives an exception and nothing is written. Either: kept
+     * or refused, because some databases reject every statement in that context.
      */
     private static final String EXPECTED = """
                                                 guard    inbox    state    news     take     renew    release  shutout  sweep    charge   refund   action   undo
@@ -161,10 +162,10 @@ class CallersTransactionTests {
                         data,
                         other);
             } catch (TransactionException endOfTransaction) {
-                // As on PostgreSQL after a failed statement
+                // Expected, for example on PostgreSQL after a failed statement
             }
         }
-        // Spring only logs a failure after the completion of a transaction
+        // Spring only logs exceptions thrown after a transaction completes, so verify that every check ran
         assertThat(checked).containsExactly(Place.values());
         assertThat(notHeld).containsExactly(Place.WITHOUT_A_TRANSACTION, Place.AFTER_ITS_COMPLETION);
     }
@@ -207,17 +208,16 @@ class CallersTransactionTests {
                     data,
                     other);
         } catch (Exception endOfTransaction) {
-            // PostgreSQL refuses to commit after a failed statement. What has a connection of its own stays all the
-            // same
+            // PostgreSQL refuses to commit after a failed statement. Writes made on a separate connection still persist
             isRefused.compareAndSet(false, !call.isKept(this, key));
         }
         if (call.isKept(this, key)) {
-            return isRefused.get() ? "LIED" : "kept";
+            return isRefused.get() ? "MISMATCH" : "kept";
         }
         return isRefused.get() ? "refused" : "undone";
     }
 
-    /** In the order of the columns. */
+    /** The calls under test, in the column order of the expected table. */
     private enum Call {
         GUARD {
             @Override
@@ -255,7 +255,7 @@ class CallersTransactionTests {
                 return test.isThere("coordination_state where state = 'paid' and state_key = ?", key);
             }
         },
-        /** Of the change of a state. */
+        /** The notification of a state change. */
         NEWS {
             @Override
             void run(CallersTransactionTests test, String key) throws Exception {
@@ -311,7 +311,7 @@ class CallersTransactionTests {
                 return test.isThere(test.locks.name() + " where owner = '' and lock_key = ?", key);
             }
         },
-        /** What a holder that has lost its lease writes later. */
+        /** Fencing off later writes by a holder that has lost its lease. */
         SHUT_OUT {
             @Override
             void run(CallersTransactionTests test, String key) {
@@ -323,7 +323,7 @@ class CallersTransactionTests {
                 return GUARD.isKept(test, key);
             }
         },
-        /** Of a lock that nobody has had for long. */
+        /** Deleting the row of a lock that has been unused for a long time. */
         SWEEP {
             @Override
             void prepare(CallersTransactionTests test, String key) throws Exception {
@@ -342,7 +342,7 @@ class CallersTransactionTests {
                 return !test.isThere(test.locks.name() + " where lock_key = ?", key);
             }
         },
-        /** What an operation with a rollback does elsewhere. */
+        /** The external side effect of an operation that has a rollback. */
         CHARGE {
             @Override
             void run(CallersTransactionTests test, String key) {
@@ -355,7 +355,7 @@ class CallersTransactionTests {
                 return test.charged.contains(key);
             }
         },
-        /** What the rollback of an operation writes that has failed. */
+        /** The write made by the rollback of a failed operation. */
         REFUND {
             @Override
             void run(CallersTransactionTests test, String key) {
@@ -371,7 +371,7 @@ class CallersTransactionTests {
                 return test.isThere("sale where seat = ?", key);
             }
         },
-        /** What an action with a rollback does elsewhere, while a state changes. */
+        /** The external side effect of a transition action that has a rollback. */
         ACTION {
             @Override
             void run(CallersTransactionTests test, String key) {
@@ -384,7 +384,7 @@ class CallersTransactionTests {
                 return CHARGE.isKept(test, key);
             }
         },
-        /** What the rollback of an action writes, as a later one has failed. */
+        /** The write made by the rollback of an action after a later action has failed. */
         UNDO {
             @Override
             void run(CallersTransactionTests test, String key) throws Exception {
@@ -417,7 +417,7 @@ class CallersTransactionTests {
 
         abstract void run(CallersTransactionTests test, String key) throws Exception;
 
-        /** As others see it. */
+        /** Whether the effect is visible outside the transaction. */
         abstract boolean isKept(CallersTransactionTests test, String key);
     }
 

@@ -16,7 +16,10 @@ import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 
-/** Copies of one application on a real store: H2, POSTGRESQL, MARIADB, MYSQL or REDIS. They end with each test. */
+/**
+ * Starts instances of one application on a real store: H2, POSTGRESQL, MARIADB, MYSQL or REDIS. The instances are
+ * closed after each test.
+ */
 public final class CopiesOnAStore implements AfterEachCallback {
     public final String application = "shop-" + UUID.randomUUID();
     public final List<ConfigurableApplicationContext> running = new ArrayList<>();

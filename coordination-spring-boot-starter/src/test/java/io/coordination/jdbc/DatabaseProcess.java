@@ -13,7 +13,9 @@ import java.util.List;
 import org.awaitility.Awaitility;
 import org.springframework.util.FileSystemUtils;
 
-/** Runs an installed database in a temporary folder. The server ends with the JVM, and the folder is deleted then. */
+/**
+ * Runs an installed database in a temporary folder. When the JVM exits, the server is killed and the folder is deleted.
+ */
 final class DatabaseProcess {
 
     /** Databases refuse to run as root. */
@@ -43,14 +45,14 @@ final class DatabaseProcess {
         return folder;
     }
 
-    /** Runs the program that creates the files of the database. */
+    /** Runs the program that creates the database files. */
     void initialize(Path program, String... arguments) {
         if (launch(program, arguments).onExit().join().exitValue() != 0) {
             throw failure(program);
         }
     }
 
-    /** Starts the server, and returns when a login at the URL succeeds. */
+    /** Starts the server, and returns once a connection to the URL succeeds. */
     void start(String url, Path program, String... arguments) {
         Process server = launch(program, arguments);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> kill(server)));
@@ -83,13 +85,13 @@ final class DatabaseProcess {
 
     private RuntimeException failure(Path program) {
         try {
-            return new IllegalStateException(program + " has failed:\n" + Files.readString(log));
+            return new IllegalStateException(program + " failed:\n" + Files.readString(log));
         } catch (IOException e) {
             return new UncheckedIOException(e);
         }
     }
 
-    /** An orderly shutdown would wait for the connections that tests have left open. */
+    /** Kills the server, because a graceful shutdown would wait for connections that tests left open. */
     private void kill(Process server) {
         List<ProcessHandle> children = server.descendants().toList();
         server.destroyForcibly();

@@ -28,7 +28,10 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 
-/** Settings of servers and drivers that applications have, and under which our statements mean the same. */
+/**
+ * Verifies that the starter's statements behave the same under server and driver settings that applications commonly
+ * use.
+ */
 class DatabaseSettingsTests {
 
     private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -69,7 +72,7 @@ class DatabaseSettingsTests {
         everythingWorks(new DriverManagerDataSource(database.url() + "&" + setting));
     }
 
-    /** MariaDB then changes all columns at once, or takes an empty text for null. */
+    /** In these modes, MariaDB assigns all columns simultaneously or treats an empty string as null. */
     @ParameterizedTest
     @ValueSource(strings = {"SIMULTANEOUS_ASSIGNMENT", "ORACLE", "EMPTY_STRING_IS_NULL"})
     void thatChangeWhatALockMeansAreRefused(String mode) throws Exception {

@@ -47,7 +47,10 @@ import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 
-/** Each pool has one connection, as a user of PostgreSQL whose table is in a schema that only the pool's settings name. */
+/**
+ * Each pool has a single connection, and logs in as a PostgreSQL user whose table is in a schema that only the pool's
+ * settings specify.
+ */
 @ExtendWith(OutputCaptureExtension.class)
 @Timeout(120)
 class DedicatedConnectionsTests {
@@ -91,7 +94,7 @@ class DedicatedConnectionsTests {
                             pool.setSchema("hidden");
                             pool.setAutoCommit(false);
                         })),
-                Named.of("HikariCP with properties of the driver", DedicatedConnectionsTests::hikari),
+                Named.of("HikariCP with driver properties", DedicatedConnectionsTests::hikari),
                 Named.of(
                         "HikariCP with a DataSource class",
                         test -> test.hikari(pool -> {
@@ -122,7 +125,7 @@ class DedicatedConnectionsTests {
             takeRenewAndRelease(store);
         }
 
-        assertThat(output).doesNotContain("cannot open connections of their own");
+        assertThat(output).doesNotContain("cannot open dedicated connections");
     }
 
     @ParameterizedTest
@@ -145,7 +148,7 @@ class DedicatedConnectionsTests {
         ADMIN.queryForList("select pg_terminate_backend(pid, 60000) from pg_stat_activity where usename = ?", user);
 
         Awaitility.await().ignoreExceptions().untilAsserted(() -> takeRenewAndRelease(store));
-        assertThat(output).doesNotContain("cannot open connections of their own");
+        assertThat(output).doesNotContain("cannot open dedicated connections");
     }
 
     @Test
@@ -161,7 +164,7 @@ class DedicatedConnectionsTests {
 
         takeRenewAndRelease(store);
 
-        assertThat(output.getAll()).containsOnlyOnce("leads to another database or schema");
+        assertThat(output.getAll()).containsOnlyOnce("points to a different database or schema");
     }
 
     @Test
@@ -173,7 +176,7 @@ class DedicatedConnectionsTests {
 
         takeRenewAndRelease(new JdbcLeaseStore(connections, TABLE, Duration.ofSeconds(30), null));
 
-        assertThat(output.getAll()).containsOnlyOnce("the database refuses a further connection");
+        assertThat(output.getAll()).containsOnlyOnce("the database refused an additional connection");
     }
 
     @Test

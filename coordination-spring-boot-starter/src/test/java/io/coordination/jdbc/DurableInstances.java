@@ -49,7 +49,10 @@ import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Instances of one application with the durable topic "sales", on a real database and without links. They end with each test. */
+/**
+ * Instances of one application with the durable topic "sales", on a real database and without links. The instances are
+ * closed after each test.
+ */
 final class DurableInstances implements AfterEachCallback, AutoCloseable {
 
     static final String TOPIC = "sales";
@@ -84,7 +87,7 @@ final class DurableInstances implements AfterEachCallback, AutoCloseable {
             return messages.publish(TOPIC, payload).toCompletableFuture();
         }
 
-        /** The backlog of each listener. */
+        /** Returns the backlog of each listener. */
         Map<String, Long> backlogs() {
             return listeners.backlogs().stream()
                     .collect(Collectors.toMap(ListenerBacklog::listener, ListenerBacklog::messages));
@@ -149,7 +152,7 @@ final class DurableInstances implements AfterEachCallback, AutoCloseable {
         return instances.get(instances.size() - 1);
     }
 
-    /** Shortens the pauses of one and two seconds between looks at the database. */
+    /** Returns a scheduler that shortens the one- and two-second intervals between database polls. */
     private Scheduler quick() {
         return new Scheduler() {
             @Override
@@ -171,7 +174,7 @@ final class DurableInstances implements AfterEachCallback, AutoCloseable {
         return Subscriber.of(TOPIC, String.class, handler).withName(name);
     }
 
-    /** The key of a message is its text up to the first blank. */
+    /** Creates a subscriber whose message key is the text up to the first space. */
     static Subscriber<String> once(String name, MessageHandler<String> handler) {
         OncePerApplication<String> keyed = new OncePerApplication<>() {
             @Override
@@ -192,12 +195,12 @@ final class DurableInstances implements AfterEachCallback, AutoCloseable {
         return subscriber.withOptions(subscriber.options().withAttempts(attempts));
     }
 
-    /** Publishes in one transaction. */
+    /** Publishes the orders in one transaction. */
     void sell(Instance instance, List<String> orders) {
         new TransactionTemplate(transactions).executeWithoutResult(status -> orders.forEach(instance::publish));
     }
 
-    /** Such as "k1 7": the key and the number. */
+    /** Creates orders that consist of a key and a number, such as "k1 7". */
     static List<String> orders(int count, int keys) {
         return IntStream.range(0, count)
                 .mapToObj(number -> "k" + number % keys + " " + number)
@@ -216,7 +219,7 @@ final class DurableInstances implements AfterEachCallback, AutoCloseable {
         return jdbc.queryForList("select name from logged_shipment where application = ?", String.class, application);
     }
 
-    /** Waits until the topic has no message, delivery or key left. */
+    /** Waits until the tables contain no more messages, deliveries or keys for the topic. */
     void awaitEmptyTables() {
         DurableTables tables = new DurableTables(table, cluster, data, data);
         String cursors = " in (select id from " + tables.cursor + " where scope_id = '" + tables.scope + "')";
