@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * All subjects side by side in this JVM: in each round each of them in turn, so that a machine that grows slower does so for all.
- * Those whose turn it is not are idle.
+ * Runs all contestants in this JVM. They take turns within each round, so that a slowdown of the machine affects all of
+ * them equally. Only one contestant is active at a time.
  */
 final class Contest implements Closeable {
 
@@ -22,7 +22,10 @@ final class Contest implements Closeable {
     private static final int CLIENTS = 8;
     private static final int TURNS = 200;
 
-    /** Iterations before the first round: a lease takes twice as long until about ten seconds of it have been compiled. */
+    /**
+     * The number of iterations before the first round. A lease takes twice as long until the JIT compiler has warmed
+     * up, after about ten seconds.
+     */
     private static final int WARM_UP = 10;
 
     private final int rounds;
@@ -30,7 +33,7 @@ final class Contest implements Closeable {
     private final Map<Contestant, Locks> subjects = new LinkedHashMap<>();
     private final Map<Contestant, List<Client>> clients = new HashMap<>();
 
-    /** Starts them all. */
+    /** Starts all contestants. */
     Contest(int rounds, Duration iteration) throws Exception {
         this.rounds = rounds;
         this.iteration = iteration;
@@ -45,7 +48,7 @@ final class Contest implements Closeable {
         }
     }
 
-    /** In each round, what each has done. */
+    /** Returns each contestant's trial for each round. */
     Map<Contestant, List<Trial>> load(int howMany, int names) throws Exception {
         for (int i = 0; i < WARM_UP; i++) {
             for (Contestant contestant : subjects.keySet()) {
@@ -63,7 +66,10 @@ final class Contest implements Closeable {
         return all;
     }
 
-    /** In each round, how long each took from one instance to another; of the limit, a round trip after as long a pause. */
+    /**
+     * Returns each contestant's handover latencies between two instances for each round. For the baseline, it measures
+     * a round trip after the same pause.
+     */
     Map<Contestant, List<Latencies>> handOver() throws Exception {
         Map<Contestant, List<Latencies>> all = new LinkedHashMap<>();
         for (int round = 0; round <= rounds; round++) {

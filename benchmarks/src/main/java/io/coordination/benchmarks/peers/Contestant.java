@@ -1,6 +1,6 @@
 package io.coordination.benchmarks.peers;
 
-/** What is measured side by side. */
+/** The lock implementations that are compared. */
 enum Contestant {
     LIMIT("one bare WebSocket round trip (limit)", RawEcho::new),
     LEASE("**lease**, majority of three voters", Voters::new),

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 
-/** Measures how copies find each other, and their messages through the store. */
+/** Measures how instances discover each other, and how fast they exchange messages through the store. */
 public final class CopiesSuite {
     private static final int MANY = 50;
     private static final double GIVE_UP_SECONDS = 60;
@@ -41,7 +41,7 @@ public final class CopiesSuite {
         Quiet.please();
         Page page = new Page("Identical copies");
         page.paragraph(
-                "All copies are in one JVM, without Spring, each with connections of its own to a server on this machine. Each figure is of one trial, but 50 copies start three times: the first time their code is not compiled yet. A start that is not finished after 60 s is given up, and counts as 60 s. Their 1,225 TLS handshakes share the cores of this machine. Messages have 100 bytes.");
+                "All instances run in one JVM, without Spring, each with its own connections to a" + " server on this machine. Each figure comes from one trial, except that the 50" + " instances start three times; the first time, their code is not yet compiled." + " A start that has not finished after 60 s is aborted and counts as 60 s." + " Their 1,225 TLS handshakes share the cores of this machine." + " Messages are 100 bytes long.");
         try (Database postgres = Database.postgres()) {
             new ResourceDatabasePopulator(new ClassPathResource(LockTable.SCRIPT)).execute(postgres.pool());
             measure("PostgreSQL", self -> Copy.Access.of(postgres, self));
@@ -73,7 +73,7 @@ public final class CopiesSuite {
         TimeUnit.SECONDS.sleep(3);
         Copy last = next.get();
         goals.atMost(
-                setting + "seconds from the start of a third copy until all have its message",
+                setting + "seconds from the start of a third instance until all have received its message",
                 2,
                 one(seconds(
                         () -> {
@@ -82,7 +82,7 @@ public final class CopiesSuite {
                         },
                         copy -> copy.heard.sum() == 1)));
         goals.atLeast(
-                setting + "messages a second from one copy to all",
+                setting + "messages per second from one instance to all",
                 PER_SECOND,
                 one(FLOOD
                         / seconds(
@@ -92,11 +92,11 @@ public final class CopiesSuite {
         seconds(() -> drip(last), copy -> copy.heard.sum() == 1 + FLOOD + 2 * PER_SECOND);
         copies.remove(last);
         goals.atMost(
-                setting + "median at 1,000 messages a second, ms",
+                setting + "median latency at 1,000 messages per second, ms",
                 50,
                 one(Latencies.micros(copies.stream().map(copy -> copy.latencies).toList(), 0.5) / 1_000));
         goals.atMost(
-                setting + "seconds until a stopped copy is gone",
+                setting + "seconds until a stopped instance is reported as gone",
                 1,
                 one(seconds(last::leave, copy -> copy.members(member -> member.state() != MemberState.GONE) == 1)));
         last.close();
@@ -126,12 +126,12 @@ public final class CopiesSuite {
             }
         }
         goals.atMost(
-                setting + "seconds until 50 copies that start at once are all linked directly", 10, Spread.of(times));
+                setting + "seconds until 50 instances that start together are all linked directly", 10, Spread.of(times));
         TimeUnit.SECONDS.sleep(3);
         copies.forEach(copy -> copy.statements.reset());
         TimeUnit.SECONDS.sleep(IDLE_SECONDS);
         goals.atMost(
-                setting + "statements a second of 50 idle copies",
+                setting + "statements per second from 50 idle instances",
                 10,
                 one(copies.stream()
                                 .mapToDouble(copy -> copy.statements.doubleValue())
@@ -143,7 +143,7 @@ public final class CopiesSuite {
     private double seconds(Runnable action, Predicate<Copy> done) throws InterruptedException {
         long start = System.nanoTime();
         action.run();
-        Patience.until(() -> copies.stream().allMatch(done), "all copies are done");
+        Patience.until(() -> copies.stream().allMatch(done), "all instances are done");
         return (System.nanoTime() - start) / 1e9;
     }
 

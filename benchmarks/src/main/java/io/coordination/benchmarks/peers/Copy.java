@@ -31,12 +31,12 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 
-/** A copy of an application without Spring: discovery, links and messages, on connections of its own. */
+/** An application instance without Spring: discovery, links and messages, using its own connections. */
 final class Copy implements AutoCloseable {
     private static final String CLUSTER = "bench";
     private static final Duration PATIENCE = Duration.ofSeconds(5);
 
-    /** The part of one copy in a store. */
+    /** One instance's access to a store. */
     record Access(Registry registry, Mailbox mailbox, Runnable end) {
         static Access of(Database postgres, ProcessId self) {
             HikariDataSource pool = postgres.pool();
@@ -74,7 +74,7 @@ final class Copy implements AutoCloseable {
 
     Copy(ProcessId self, Access access, @Nullable StompTransport direct) {
         this.access = access;
-        // An application has connected before its links start
+        // A real application has already connected by the time its links start
         Object unused = access.registry.list();
         discovery = new Discovery(
                 self,

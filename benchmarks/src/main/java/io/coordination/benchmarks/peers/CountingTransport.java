@@ -8,10 +8,10 @@ import java.net.URI;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Counts the frames that its pipes write, and in how many writes: one is one WebSocket message. */
+/** Counts the frames that its pipes write, and the number of writes. Each write is one WebSocket message. */
 final class CountingTransport implements Transport {
 
-    /** Of all transports of a run. */
+    /** The totals for all transports of a run. */
     static final class Counts {
         final AtomicLong frames = new AtomicLong();
         final AtomicLong messages = new AtomicLong();

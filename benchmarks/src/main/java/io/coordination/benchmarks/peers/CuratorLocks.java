@@ -12,8 +12,8 @@ import org.apache.curator.retry.RetryOneTime;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Curator's mutex on an ensemble of three ZooKeepers in this JVM. A client keeps the mutex of each path, as Curator's documentation
- * recommends.
+ * Curator's mutex on an ensemble of three ZooKeeper servers in this JVM. A client reuses the mutex for each path, as
+ * Curator's documentation recommends.
  */
 final class CuratorLocks implements Locks {
 

@@ -7,7 +7,10 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A database server on this machine, reached over TCP. It does not wait for the disk, which would hide all other costs. */
+/**
+ * A database server on this machine, reached over TCP. Synchronous commit is disabled, because disk latency would hide
+ * all other costs.
+ */
 final class Database implements Closeable {
 
     private final EmbeddedPostgres server;
@@ -23,7 +26,7 @@ final class Database implements Closeable {
                 .start());
     }
 
-    /** Of one instance. */
+    /** Creates the connection pool for one instance. */
     HikariDataSource pool() {
         HikariDataSource pool = new HikariDataSource();
         pool.setJdbcUrl(server.getJdbcUrl("postgres", "postgres"));

@@ -31,7 +31,7 @@ import org.apache.coyote.http11.Http11NioProtocol;
 import org.apache.tomcat.websocket.server.WsSci;
 import org.springframework.util.FileSystemUtils;
 
-/** Says what it hears, in a Tomcat with as many threads as a hub has. */
+/** A WebSocket echo server, running in a Tomcat with as many threads as a hub. */
 final class EchoServer {
 
     private static final int THREADS = 4;
@@ -92,12 +92,12 @@ final class EchoServer {
         }
     }
 
-    /** Made by Tomcat. */
+    /** Instantiated by Tomcat. */
     public static final class Echo extends Endpoint {
 
         @Override
         public void onOpen(Session session, EndpointConfig config) {
-            // Answered before the next is read: a client has one question under way
+            // Each message is echoed before the next is read, because a client has only one request in flight
             RemoteEndpoint.Basic out = session.getBasicRemote();
             session.addMessageHandler(ByteBuffer.class, (MessageHandler.Partial<ByteBuffer>) (bytes, last) -> {
                 try {
@@ -110,8 +110,8 @@ final class EchoServer {
 
         @Override
         public void onError(Session session, Throwable failure) {
-            if (!(failure instanceof EOFException)) { // which is how a client goes
-                System.err.println("The echo fails: " + failure);
+            if (!(failure instanceof EOFException)) { // an EOFException is a normal client disconnect
+                System.err.println("The echo failed: " + failure);
             }
         }
     }

@@ -16,7 +16,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/** How long there is no leader after one was killed, and after one has stepped down. */
+/** Measures how long there is no leader after the leader is killed or steps down. */
 public final class FailoverSuite {
 
     private static final int MEMBERS = 3;
@@ -25,12 +25,12 @@ public final class FailoverSuite {
 
     private final int rounds;
 
-    /** @param rounds how often a leader is killed, and how often it steps down */
+    /** @param rounds how many times a leader is killed, and how many times it steps down */
     public FailoverSuite(int rounds) {
         this.rounds = rounds;
     }
 
-    /** Who elects a leader. */
+    /** The leader election implementations that are compared. */
     enum Contestant {
         ELECTION("**election**"),
         LATCH("Curator's `LeaderLatch`, three ZooKeepers"),
@@ -47,10 +47,9 @@ public final class FailoverSuite {
         Quiet.please();
         Page page = new Page("How long there is no leader");
         page.list(List.of(
-                "Three processes on one machine, of which one leads, with a lease, session or lock of "
-                        + LeadingMember.LEASE.toSeconds() + " s. Everything else is as it comes.",
-                "Killed: from `kill -9` until another process is told that it leads. Its lease may have been renewed just before, or long before.",
-                "Steps down: from the call until another process is told. Nothing is under way that would have to stop first.",
+                "Three processes on one machine, one of which leads, with a lease, session or lock of " + LeadingMember.LEASE.toSeconds() + " s. All other settings are the defaults.",
+                "Killed: the time from `kill -9` until another process is notified that it leads." + " The lease may have been renewed shortly before or long before the kill.",
+                "Steps down: the time from the call until another process is notified." + " No work is in progress that would have to stop first.",
                 "The former leader is replaced before the next round."));
         double roundTrip = roundTripMillis();
         Map<Contestant, List<Double>> killed = new EnumMap<>(Contestant.class);
@@ -76,12 +75,12 @@ public final class FailoverSuite {
                 contestant.label,
                 Spread.of(times).inWords(),
                 Spread.of(steppedDown.getOrDefault(contestant, List.of())).inWords())));
-        page.table("Milliseconds until another one leads", List.of("", "killed", "steps down"), rows);
+        page.table("Milliseconds until another process leads", List.of("", "killed", "steps down"), rows);
         page.paragraph("A bare round trip takes " + Spread.number(roundTrip) + " ms here.");
         double most = LeadingMember.LEASE.toMillis() + 5 * roundTrip;
         new Goals()
                 .atMost(
-                        "ms until another one leads when it is killed: the lease and 5 round trips",
+                        "ms until another process leads after a kill: the lease plus 5 round trips",
                         most,
                         Spread.of(killed.getOrDefault(Contestant.ELECTION, List.of())))
                 .addTo(page);
@@ -111,7 +110,7 @@ public final class FailoverSuite {
         }
     }
 
-    /** Three processes of one contestant. */
+    /** The three processes of one contestant. */
     private static final class Members implements AutoCloseable {
 
         private final Contestant contestant;
@@ -121,7 +120,7 @@ public final class FailoverSuite {
         Members(Contestant contestant, String where) throws IOException, InterruptedException {
             this.contestant = contestant;
             this.where = where;
-            // Voters that are all new wait for each other.
+            // Start them concurrently, because voters that are all new wait for each other.
             List<Thread> starting = new ArrayList<>();
             ChildProcess[] started = new ChildProcess[MEMBERS];
             for (int i = 0; i < MEMBERS; i++) {
@@ -143,7 +142,7 @@ public final class FailoverSuite {
                         LeadingMember.class,
                         List.of(contestant.name(), Integer.toString(number), Boolean.toString(fresh), where));
             } catch (IOException | InterruptedException e) {
-                throw new IllegalStateException("A member does not start.", e);
+                throw new IllegalStateException("Failed to start a member.", e);
             }
         }
 
@@ -152,8 +151,8 @@ public final class FailoverSuite {
             long since = Long.MIN_VALUE;
             for (int round = 0; round < rounds; round++) {
                 long last = since;
-                Patience.until(() -> leader().said("LEADS") > last, "somebody leads");
-                // Long enough for all to know it, and at another moment of its lease each time.
+                Patience.until(() -> leader().said("LEADS") > last, "a process leads");
+                // Wait until all processes know the leader, and vary the point within its lease in each round.
                 Thread.sleep(1_500 + 170L * round);
                 ChildProcess leads = leader();
                 int number = all.indexOf(leads);
@@ -164,7 +163,7 @@ public final class FailoverSuite {
                     leads.sendLine();
                 }
                 all.remove(leads);
-                Patience.until(() -> leader().said("LEADS") > began, "another one leads");
+                Patience.until(() -> leader().said("LEADS") > began, "another process leads");
                 since = began;
                 long end = leader().said("LEADS");
                 millis.add((end - (kills ? began : leads.said("STOPS"))) / NANOS_PER_MILLI);

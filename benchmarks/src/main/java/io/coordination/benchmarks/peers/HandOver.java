@@ -10,10 +10,13 @@ import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
-/** Two clients of different instances that hand a lock to each other: one waits for it before the other gives it back. */
+/**
+ * Two clients on different instances that hand a lock back and forth. Each is already waiting for the lock when the
+ * other releases it.
+ */
 final class HandOver {
 
-    /** Until a waiter has come to where it waits, and everything else has come to rest. */
+    /** Long enough for the waiter to start waiting and for all other activity to settle. */
     private static final Duration PAUSE = Duration.ofMillis(5);
 
     private final List<? extends Client> two;
@@ -27,7 +30,7 @@ final class HandOver {
         this.turns = turns;
     }
 
-    /** From the call that gives back until the call that takes returns at the other. */
+    /** Measures the time from one client's release call until the other client's acquire call returns. */
     Latencies run() throws Exception {
         ExecutorService threads = Executors.newFixedThreadPool(2);
         try {
@@ -64,7 +67,7 @@ final class HandOver {
         return null;
     }
 
-    /** What a single call takes that comes after the same pause. */
+    /** Measures a single call made after the same pause. */
     static Latencies alone(Client client, int turns) throws Exception {
         Latencies latencies = new Latencies();
         for (int turn = 0; turn < turns; turn++) {

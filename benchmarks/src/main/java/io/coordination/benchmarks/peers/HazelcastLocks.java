@@ -12,12 +12,18 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A map of Hazelcast with three members in this JVM: the owner of a name's partition grants, and a backup is told. */
+/**
+ * A Hazelcast map with three members in this JVM. The owner of a name's partition grants the lock and notifies a
+ * backup.
+ */
 final class HazelcastLocks implements Locks {
 
     private final List<HazelcastInstance> instances = new ArrayList<>();
 
-    /** Before each name, so that the last instance owns {@link Contest#NAME}, and the first has to ask. */
+    /**
+     * Prepended to each name, so that the last instance owns {@link Contest#NAME} and the first instance must make a
+     * remote call.
+     */
     private final String salt;
 
     HazelcastLocks() throws IOException, InterruptedException {

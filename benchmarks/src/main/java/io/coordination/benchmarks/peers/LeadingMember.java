@@ -28,8 +28,9 @@ import org.springframework.integration.redis.util.RedisLockRegistry;
 import org.springframework.integration.support.leader.LockRegistryLeaderInitiator;
 
 /**
- * One of three processes of which one leads. Says {@code READY}, and {@code LEADS} with the time of the monotonic clock that all
- * processes of a Linux machine share. Steps down when it hears a line, and ends with whoever started it.
+ * One of three processes that elect a leader. It prints {@code READY} and {@code LEADS}, each with a reading of the
+ * monotonic clock that all processes on a Linux machine share. It steps down when it reads a line, and exits with its
+ * parent.
  */
 final class LeadingMember {
 
@@ -39,12 +40,15 @@ final class LeadingMember {
 
     private LeadingMember() {}
 
-    /** How a process stops to lead. */
+    /** Makes the process give up leadership. */
     private interface StepDown {
         void run() throws Exception;
     }
 
-    /** Arguments: which contestant, the number of this one, whether all start anew, and where the others or the server are. */
+    /**
+     * Arguments: the contestant, the number of this process, whether all processes are starting fresh, and the location
+     * of the other processes or the server.
+     */
     public static void main(String[] arguments) throws Exception {
         Quiet.please();
         int number = Integer.parseInt(arguments[1]);
@@ -94,7 +98,7 @@ final class LeadingMember {
         });
         node.channel().start();
         node.store().start();
-        Patience.until(() -> node.store().state() == PeerState.READY, "a voter votes");
+        Patience.until(() -> node.store().state() == PeerState.READY, "the voter is ready");
         coordinator.start();
         return () -> coordinator.stepDown(GROUP).toCompletableFuture().join();
     }

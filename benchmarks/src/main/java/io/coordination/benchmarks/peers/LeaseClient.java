@@ -5,7 +5,7 @@ import io.coordination.lock.Lease;
 import io.coordination.lock.Resource;
 import org.jspecify.annotations.Nullable;
 
-/** Takes leases of a manager. */
+/** Acquires leases from a lock manager. */
 final class LeaseClient implements Locks.Client {
 
     private final DistributedLockManager manager;

@@ -10,7 +10,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** Clients, each on a thread of its own, that take one of several locks and give it back at once, again and again. */
+/**
+ * A set of clients, each on its own thread, that repeatedly acquire one of several locks and release it immediately.
+ */
 final class Load {
 
     private static final double NANOS_PER_SECOND = 1e9;

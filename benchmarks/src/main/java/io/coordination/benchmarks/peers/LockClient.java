@@ -4,7 +4,7 @@ import java.util.concurrent.locks.Lock;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Of whatever hands out {@link Lock}s by name. */
+/** A client for any implementation that provides {@link Lock}s by name. */
 final class LockClient implements Locks.Client {
 
     private final Function<String, Lock> locks;
@@ -15,7 +15,7 @@ final class LockClient implements Locks.Client {
     }
 
     @Override
-    @SuppressWarnings("LockNotBeforeTry") // giving back is another call
+    @SuppressWarnings("LockNotBeforeTry") // the lock is released in a separate call
     public void take(String name) {
         Lock lock = locks.apply(name);
         lock.lock();

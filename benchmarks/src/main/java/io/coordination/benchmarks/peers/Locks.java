@@ -2,21 +2,21 @@ package io.coordination.benchmarks.peers;
 
 import java.io.Closeable;
 
-/** Locks as {@link #INSTANCES} instances of an application have them. */
+/** A lock implementation shared by {@link #INSTANCES} application instances. */
 interface Locks extends Closeable {
 
     int INSTANCES = 3;
 
-    /** Of one instance, from 0. */
+    /** Creates a client on the instance with the given zero-based index. */
     Client client(int instance) throws Exception;
 
-    /** Whoever takes a lock and gives it back: one thread at a time. */
+    /** Acquires and releases locks. Used by one thread at a time. */
     interface Client {
 
-        /** Waits for as long as it takes. */
+        /** Acquires the lock, waiting as long as necessary. */
         void take(String name) throws Exception;
 
-        /** What was taken last, on the same thread. */
+        /** Releases the most recently acquired lock. Must be called on the acquiring thread. */
         void giveBack() throws Exception;
     }
 }

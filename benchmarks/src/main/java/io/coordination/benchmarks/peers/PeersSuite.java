@@ -17,7 +17,7 @@ import org.apache.curator.framework.recipes.locks.InterProcessMutex;
 import org.apache.zookeeper.ZooKeeper;
 import org.redisson.Redisson;
 
-/** Runs the contest, and weighs what the product says and keeps. */
+/** Runs the lock comparison, and measures the product's network traffic and memory use. */
 public final class PeersSuite {
 
     private static final int ALL_CLIENTS = 8;
@@ -26,12 +26,12 @@ public final class PeersSuite {
     private static final List<String> COLUMNS = List.of(
             "",
             "operations per second",
-            "take, µs",
+            "acquire, µs",
             "99th percentile",
-            "give back, µs",
+            "release, µs",
             "99th percentile",
-            "take, in round trips",
-            "the lease does as many times as much");
+            "acquire, in round trips",
+            "lease throughput ratio");
 
     private final int rounds;
     private final Duration iteration;
@@ -54,11 +54,11 @@ public final class PeersSuite {
             page.table("8 clients of 3 instances, one name", COLUMNS, rows(contended));
             page.table("8 clients of 3 instances, 1,000 names", COLUMNS, rows(spread));
             page.table(
-                    "From the call that gives back at one instance until the call that takes returns at another",
+                    "From the release call on one instance until the acquire call returns on another",
                     List.of("", "µs", "99th percentile", "round trips"),
                     handOverRows(handOver));
             new Goals()
-                    .atMost("take, one client, in round trips", 2, takeInRoundTrips(alone, Contestant.LEASE))
+                    .atMost("acquire, one client, in round trips", 2, takeInRoundTrips(alone, Contestant.LEASE))
                     .atLeast("of Curator's throughput, one client", 3, against(alone, Contestant.CURATOR))
                     .atLeast("of Curator's throughput, contended", 5, against(contended, Contestant.CURATOR))
                     .atLeast("of Redisson's throughput, contended", 1, against(contended, Contestant.REDISSON))
@@ -67,33 +67,24 @@ public final class PeersSuite {
         }
         traffic(page);
         page.table(
-                "Bytes of heap, all ends together",
+                "Heap bytes, summed over all instances",
                 List.of("", "bytes"),
                 List.of(
-                        List.of("a held lease: its holder, and three voters", Spread.number(Weights.perLease())),
-                        List.of("a link: both its ends", Spread.number(Weights.perLink()))));
+                        List.of("a held lease: its holder and three voters", Spread.number(Weights.perLease())),
+                        List.of("a link: both ends", Spread.number(Weights.perLink()))));
         return page;
     }
 
     private static List<String> notes() {
         return List.of(
-                "ZooKeeper " + Machine.version(ZooKeeper.class) + ", Curator "
-                        + Machine.version(InterProcessMutex.class)
-                        + ", Redisson " + Machine.version(Redisson.class) + ", Hazelcast "
-                        + Machine.version(Hazelcast.class)
-                        + ". All in one JVM on the loopback but for Redis, which is a process of its own.",
-                "A round trip is one message of " + RawEcho.BYTES
-                        + " bytes, the size of an Ask as a STOMP frame, from the WebSocket of the JDK to that of Tomcat and back.",
-                "The lease: a grant of 10 s of a majority of three voters, each with a link to each other, with a secret and without TLS. Tokens,"
-                        + " renewal, and a queue in order of asking are part of it.",
-                "Where several clients of one instance wait, the lease goes from one to the next of them without a message, each with a token of its"
-                        + " own: eight times before another instance that waits gets its turn. `RedisLockRegistry` lets only one client of an"
-                        + " instance ask; with the others each client asks for itself.",
-                "ZooKeeper does not wait for the disk. It answers a write after a majority has it, as voters do.",
-                "One Redis without replicas has an easier task: nothing is to agree with anything, and the lock is gone with it.",
-                "Hazelcast's map grants by the owner of the partition and one backup: parts of a split cluster grant by themselves.",
-                "The lock is given back at once. Without brackets: the middle of the rounds; in brackets: the least and the greatest"
-                        + " round. Ratios are those of the same round.");
+                "ZooKeeper " + Machine.version(ZooKeeper.class) + ", Curator " + Machine.version(InterProcessMutex.class) + ", Redisson " + Machine.version(Redisson.class) + ", Hazelcast " + Machine.version(Hazelcast.class) + ". All run in one JVM on the loopback interface, except Redis, which runs as a" + " separate process.",
+                "A round trip is one message of " + RawEcho.BYTES + " bytes, the size of a lock request as a STOMP frame, from the JDK's WebSocket client" + " to Tomcat and back.",
+                "The lease is a 10 s grant from a majority of three fully linked voters, with a secret" + " and without TLS. It includes fencing tokens, renewal and a first-come, first-served" + " queue.",
+                "When several clients of one instance are waiting, the lease is handed from one to the" + " next without a message, each with its own token, up to eight times before another" + " waiting instance gets its turn. `RedisLockRegistry` lets only one client per" + " instance contact the server; with the other implementations, each client sends its" + " own requests.",
+                "ZooKeeper does not wait for the disk. Like the voters, it confirms a write once a" + " majority has it.",
+                "A single Redis without replicas has an easier task: it needs no consensus, and the" + " lock is lost if Redis fails.",
+                "Hazelcast's map grants a lock through the partition owner and one backup, so the" + " parts of a split cluster grant locks independently.",
+                "The lock is released immediately. Values outside brackets are the median of the" + " rounds; values in brackets are the minimum and maximum." + " Ratios compare results from the same round.");
     }
 
     private static List<List<String>> rows(Map<Contestant, List<Trial>> trials) {
@@ -113,7 +104,7 @@ public final class PeersSuite {
     private static List<List<String>> handOverRows(Map<Contestant, List<Latencies>> all) {
         List<List<String>> rows = new ArrayList<>();
         all.forEach((contestant, own) -> rows.add(List.of(
-                contestant == Contestant.LIMIT ? "one bare round trip after as long a pause" : contestant.label(),
+                contestant == Contestant.LIMIT ? "one bare round trip after the same pause" : contestant.label(),
                 words(own, one -> Latencies.micros(List.of(one), 0.5)),
                 middle(own, one -> Latencies.micros(List.of(one), 0.99)),
                 inRoundTrips(all, contestant).inWords())));
@@ -123,9 +114,9 @@ public final class PeersSuite {
     private void traffic(Page page) throws Exception {
         List<Traffic.Sum> sums = new Traffic(iteration.multipliedBy(60)).measure();
         List<String> labels = List.of(
-                "in a minute without any lock",
-                "one client, for each lock",
-                "8 clients that want one name, for each lock");
+                "per minute without any lock",
+                "one client, per lock",
+                "8 clients contending for one name, per lock");
         List<List<String>> rows = new ArrayList<>();
         for (int i = 0; i < sums.size(); i++) {
             Traffic.Sum sum = sums.get(i);
@@ -136,12 +127,11 @@ public final class PeersSuite {
                     Spread.number(sum.bytes())));
         }
         page.table(
-                "What three voters say, over all links and both ways",
+                "Traffic between three voters, over all links and in both directions",
                 List.of("", "STOMP frames", "WebSocket messages", "bytes over TCP"),
                 rows);
         page.paragraph(
-                "Frames and messages are counted where a pipe writes them, bytes by a relay in front of each port,"
-                        + " and without what goes on in idle times as well.");
+                "Frames and messages are counted where a pipe writes them, and bytes by a relay in" + " front of each port. Idle traffic is subtracted from the per-lock figures.");
     }
 
     private static Spread takeInRoundTrips(Map<Contestant, List<Trial>> all, Contestant own) {
@@ -156,7 +146,7 @@ public final class PeersSuite {
         return ratios(all, own, Contestant.LIMIT, one -> Latencies.micros(List.of(one), 0.5));
     }
 
-    /** Round by round. */
+    /** Computes the ratio separately for each round. */
     private static <T> Spread ratios(
             Map<Contestant, List<T>> all, Contestant one, Contestant other, ToDoubleFunction<T> value) {
         return Spread.ofPairs(

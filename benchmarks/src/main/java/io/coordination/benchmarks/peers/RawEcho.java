@@ -14,12 +14,12 @@ import org.apache.catalina.LifecycleException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The limit: what a message of the size of an Ask and its answer take over the WebSocket of the JDK and Tomcat's, and no lock at
- * all. To take is one round trip, to give back is nothing.
+ * The baseline: a request and response the size of a lock request, sent between the JDK's WebSocket client and Tomcat,
+ * without any locking. Acquiring is one round trip, and releasing does nothing.
  */
 final class RawEcho implements Locks {
 
-    /** What an Ask has in all, as a STOMP frame. */
+    /** The total size of a lock request as a STOMP frame. */
     static final int BYTES = 200;
 
     private static final int THREADS = 2;
@@ -67,7 +67,7 @@ final class RawEcho implements Locks {
         public void take(String name) throws Exception {
             WebSocket open = socket;
             if (open == null) {
-                throw new IOException("Not dialed.");
+                throw new IOException("The client is not connected.");
             }
             CompletableFuture<Integer> awaited = new CompletableFuture<>();
             answer = awaited;

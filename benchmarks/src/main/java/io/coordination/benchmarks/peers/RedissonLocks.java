@@ -9,7 +9,7 @@ import org.redisson.Redisson;
 import org.redisson.api.RedissonClient;
 import org.redisson.config.Config;
 
-/** Redisson's lock, which renews itself, on a Redis without replicas. */
+/** Redisson's self-renewing lock on a Redis server without replicas. */
 final class RedissonLocks implements Locks {
 
     private final Redis redis = new Redis();

@@ -9,7 +9,10 @@ import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactor
 import org.springframework.integration.redis.util.RedisLockRegistry;
 import org.springframework.integration.redis.util.RedisLockRegistry.RedisLockType;
 
-/** Spring Integration's registry on a Redis without replicas, woken by messages of Redis, as its documentation recommends. */
+/**
+ * Spring Integration's registry on a Redis server without replicas, using pub/sub wake-ups as its documentation
+ * recommends.
+ */
 final class RegistryLocks implements Locks {
 
     private final Redis redis = new Redis();

@@ -11,7 +11,10 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Stands before a port and counts the bytes that go through it, both ways. Ends with the connections. */
+/**
+ * A TCP relay in front of a port that counts the bytes passing through it in both directions. It stops forwarding when
+ * the connections close.
+ */
 final class Relay {
 
     private final ServerSocket server;
@@ -29,7 +32,7 @@ final class Relay {
         this.server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
     }
 
-    /** The port to be dialed instead. */
+    /** Starts a relay for the given port and returns the port to dial instead. */
     static int before(int port, AtomicLong bytes) {
         try {
             Relay relay = new Relay(port, bytes);
@@ -46,13 +49,13 @@ final class Relay {
                 Socket from = server.accept();
                 threads.execute(() -> connect(from));
             } catch (IOException e) {
-                System.err.println("A relay takes no more connections: " + e);
+                System.err.println("A relay stopped accepting connections: " + e);
                 return;
             }
         }
     }
 
-    /** Whoever dials before there is anybody to be dialed dials again. */
+    /** If the target is not listening yet, the connection is closed and the dialer retries. */
     private void connect(Socket from) {
         try {
             Socket onward = new Socket(InetAddress.getLoopbackAddress(), to);
@@ -82,7 +85,7 @@ final class Relay {
                 out.write(buffer, 0, read);
             }
         } catch (IOException closed) {
-            // The other direction closed both; the links are told by what they speak.
+            // The other direction closed both sockets; the links detect this through their own protocol.
             return;
         }
     }

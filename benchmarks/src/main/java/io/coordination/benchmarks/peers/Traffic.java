@@ -8,15 +8,15 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** What three voters say to each other, all links and both directions together. */
+/** Measures the traffic between three voters, summed over all links and both directions. */
 final class Traffic {
 
     private static final double NANOS_PER_MINUTE = 60e9;
 
     /**
-     * @param frames of STOMP
-     * @param messages of WebSocket
-     * @param bytes as TCP carries them
+     * @param frames the number of STOMP frames
+     * @param messages the number of WebSocket messages
+     * @param bytes the number of bytes sent over TCP
      */
     record Sum(double frames, double messages, double bytes) {
 
@@ -33,12 +33,15 @@ final class Traffic {
     private final AtomicLong bytes = new AtomicLong();
     private final Duration length;
 
-    /** @param length of the idle time, and of the load */
+    /** @param length the duration of the idle phase, from which that of the load is derived */
     Traffic(Duration length) {
         this.length = length;
     }
 
-    /** Idle for a minute; for one acquisition and release by one client; and for one while eight want the same name. */
+    /**
+     * Returns the traffic for one idle minute, for one acquisition and release by a single client, and for one
+     * acquisition and release while eight clients contend for the same name.
+     */
     List<Sum> measure() throws Exception {
         Voters voters = new Voters(inner -> new CountingTransport(inner, counts), port -> Relay.before(port, bytes));
         try {

@@ -4,9 +4,9 @@ import io.coordination.benchmarks.report.Latencies;
 import java.util.List;
 
 /**
- * One subject in one setting in one round; times in microseconds.
+ * The result of one contestant in one scenario and round. Times are in microseconds.
  *
- * @param perSecond locks taken and given back
+ * @param perSecond the number of locks acquired and released per second
  */
 record Trial(double perSecond, double take, double takeAtWorst, double giveBack, double giveBackAtWorst) {
 

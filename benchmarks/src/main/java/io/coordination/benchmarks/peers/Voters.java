@@ -26,10 +26,13 @@ import java.util.TreeMap;
 import java.util.function.IntUnaryOperator;
 import java.util.function.UnaryOperator;
 
-/** The product: three voters in this JVM, put together as the starter does, over WebSockets on the loopback, with a secret. */
+/**
+ * The product under test: three voters in this JVM, wired as the starter does it, and linked over loopback WebSockets
+ * with a secret.
+ */
 final class Voters implements Locks {
 
-    /** A benchmark of waiting must not end by giving up. */
+    /** A benchmark that measures waiting must not time out. */
     static final LockOptions PATIENT =
             LockOptions.defaults().withWaitAtMost(Duration.ofMinutes(5)).withLease(Duration.ofSeconds(10));
 
@@ -50,8 +53,8 @@ final class Voters implements Locks {
     }
 
     /**
-     * @param around what is put around each transport
-     * @param dialedAt the port at which others dial whoever listens at a port
+     * @param around wraps each transport
+     * @param dialedAt maps an instance's listening port to the port that other instances dial
      */
     Voters(UnaryOperator<Transport> around, IntUnaryOperator dialedAt) throws IOException, InterruptedException {
         Map<String, URI> members = new TreeMap<>();
@@ -69,7 +72,7 @@ final class Voters implements Locks {
             node.store.start();
         }
         for (Node node : nodes) {
-            Patience.until(() -> node.store.state() == PeerState.READY, "a voter votes");
+            Patience.until(() -> node.store.state() == PeerState.READY, "the voter is ready");
         }
     }
 

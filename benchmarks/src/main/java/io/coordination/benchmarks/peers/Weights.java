@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** What is on the heap for a lease that is held, and for a link. */
+/** Measures the heap used by a held lease and by a link. */
 final class Weights {
 
     private static final int LEASES = 2_000;
@@ -24,7 +24,7 @@ final class Weights {
 
     private Weights() {}
 
-    /** Its holder, its claim, and what three voters have in mind of it. */
+    /** Includes the lease's holder, its claim, and the state that three voters keep for it. */
     static double perLease() throws IOException, InterruptedException {
         Voters voters = new Voters();
         try {
@@ -49,7 +49,7 @@ final class Weights {
         return leases;
     }
 
-    /** Both ends of it; what a transport has without links is not counted. */
+    /** Includes both ends of the link, but not the memory that a transport uses without any links. */
     static double perLink() throws IOException, InterruptedException {
         SystemTimeSource time = new SystemTimeSource();
         SystemScheduler timer = new SystemScheduler(time);
@@ -62,7 +62,7 @@ final class Weights {
             for (int i = 0; i <= LINKS; i++) {
                 workers.add(channel("worker-" + i, 0, members, time, timer));
             }
-            // The first link brings classes and buffers that all have in common.
+            // The first link loads classes and allocates buffers that all links share.
             workers.get(LINKS).start();
             Patience.until(() -> hub.counts().opened() == 1, "the first link is up");
             long before = Heap.used();

@@ -12,7 +12,7 @@ import org.apache.curator.test.InstanceSpec;
 import org.apache.curator.test.TestingCluster;
 import org.springframework.util.FileSystemUtils;
 
-/** Three ZooKeepers in this JVM, which keep their log in memory where that is possible and do not wait for the disk. */
+/** Three ZooKeeper servers in this JVM. They keep their log in memory where possible and do not wait for the disk. */
 final class ZooKeepers implements Closeable {
 
     static final int DEFAULT_TICK = -1;
@@ -23,7 +23,7 @@ final class ZooKeepers implements Closeable {
     private final Path directory;
     private final TestingCluster ensemble;
 
-    /** @param tickMillis a session lasts for at least two of them */
+    /** @param tickMillis the tick length; a session lasts at least two ticks */
     ZooKeepers(int tickMillis) throws Exception {
         System.setProperty("zookeeper.forceSync", "no");
         System.setProperty("zookeeper.admin.enableServer", "false");

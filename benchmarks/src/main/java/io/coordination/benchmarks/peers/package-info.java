@@ -1,4 +1,7 @@
-/** Locks between instances beside those of ZooKeeper, Redis and Hazelcast, and beside a bare round trip. Begin reading at {@code PeersSuite}. */
+/**
+ * Compares locks between instances with those of ZooKeeper, Redis and Hazelcast, and with a bare round trip. Start
+ * reading at {@code PeersSuite}.
+ */
 @NullMarked
 package io.coordination.benchmarks.peers;
 

@@ -1,6 +1,6 @@
 package io.coordination.benchmarks.recovery;
 
-/** The rows of a table of rates. */
+/** The implementations that are compared, one per row of a throughput table. */
 enum Contender {
     PLAIN("`@Transactional` alone"),
     DURABLE("**`durable`**"),

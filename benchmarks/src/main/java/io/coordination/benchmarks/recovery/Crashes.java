@@ -29,11 +29,11 @@ final class Crashes {
     void measureTakeover(int rounds, Goals goals) throws IOException, InterruptedException {
         List<Double> withoutLock = new ArrayList<>();
         List<Double> withLock = new ArrayList<>();
-        // Both applications mostly wait, so they can share the time
+        // Both applications are mostly idle, so they can be measured concurrently
         try (Survivor plain = new Survivor(servers, "takeover", DEFAULT_CONCURRENCY);
                 Survivor locked = new Survivor(servers, "takeover_lock", DEFAULT_CONCURRENCY)) {
             for (int round = 0; round < rounds; round++) {
-                // Each round kills at another moment between two renewals
+                // Each round kills at a different point between two renewals
                 long pause = RENEWAL_MILLIS * round / rounds;
                 crash(plain, Victim.Method.WITHOUT_LOCK, pause);
                 crash(locked, Victim.Method.WITH_LOCK, pause);
@@ -53,7 +53,7 @@ final class Crashes {
         }
         page.table(title, List.of("", "seconds"), rows);
         page.paragraph(
-                "A process with one open operation is killed. The time ends at the first line of the rollback method, on a running instance with the default settings. Locks are in PostgreSQL.");
+                "A process with one open operation is killed." + " The measurement ends at the first line of the rollback method, on a running instance" + " with the default settings. Locks are in PostgreSQL.");
     }
 
     private static void crash(Survivor survivor, Victim.Method method, long pauseMillis)

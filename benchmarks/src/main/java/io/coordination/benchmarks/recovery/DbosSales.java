@@ -20,7 +20,7 @@ final class DbosSales implements Seller, DisposableBean {
         @Override
         @Workflow
         public Receipt sell(Order order) {
-            // A transactional step would also read and write a row of its own in the application's database
+            // A transactional step would also read and write its own row in the application's database
             return dbos.runStep(() -> sales.sell(order), "sell");
         }
     }

@@ -4,7 +4,7 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** The application's tables. Sales and refunds have no unique key, so that a repeated call shows. */
+/** The application's tables. Sales and refunds have no unique key, so that duplicate calls are visible. */
 final class Ledger {
 
     private static final long PRICE = 25;
@@ -38,18 +38,18 @@ final class Ledger {
         jdbc.update("insert into refund values (?)", order.id());
     }
 
-    /** Fails unless the orders after the given id have so many sales, each its own. */
+    /** Fails unless there are exactly this many sales after the given id, each for a different order. */
     void verifySales(long afterId, long sales) {
         verify("sales", sales, number("select count(*) from sale where order_id > ?", afterId));
         verify("sold orders", sales, number("select count(distinct order_id) from sale where order_id > ?", afterId));
     }
 
-    /** Fails unless the accounts have been charged for so many sales since the start. */
+    /** Fails unless the accounts have been charged for exactly this many sales since the start. */
     void verifyCharges(long sales) {
         verify("charges", sales, number("select sum(spent) from account") / PRICE);
     }
 
-    /** Fails unless so many orders have been refunded since the start. A rollback may run more than once. */
+    /** Fails unless exactly this many orders have been refunded since the start. A rollback may run more than once. */
     void verifyRefunds(long orders) {
         verify("refunded orders", orders, number("select count(distinct order_id) from refund"));
     }

@@ -4,7 +4,10 @@ import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import org.springframework.beans.factory.DisposableBean;
 
-/** A second pool for the peers' own statements, because the starter too has connections beside the application's pool. */
+/**
+ * A second pool for the competing libraries' own statements, because the starter also has connections outside the
+ * application's pool.
+ */
 final class PeerPool implements DisposableBean {
 
     private final HikariDataSource pool;

@@ -17,14 +17,17 @@ final class Rollbacks {
     private final Map<Long, Long> commits = new ConcurrentHashMap<>();
     private final AtomicInteger calls = new AtomicInteger();
 
-    /** The caller has a transaction. */
+    /** Must be called within a transaction. */
     void began(Order order) {
         begins.putIfAbsent(order.id(), System.nanoTime());
         calls.incrementAndGet();
         AfterCommit.run(() -> commits.putIfAbsent(order.id(), System.nanoTime()));
     }
 
-    /** Waits until the rollbacks of so many orders have committed, and then forgets them. Fails if progress stops. */
+    /**
+     * Waits until the rollbacks of the given number of orders have committed, and then resets the recorded times. Fails
+     * if progress stops.
+     */
     Times await(int orders) throws InterruptedException {
         for (int seen = commits.size(); seen < orders; seen = commits.size()) {
             int before = seen;

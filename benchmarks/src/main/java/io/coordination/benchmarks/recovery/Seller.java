@@ -1,11 +1,11 @@
 package io.coordination.benchmarks.recovery;
 
-/** Runs the transaction of a sale in the way of one contender. */
+/** Runs the transaction of a sale using one contender. */
 interface Seller {
 
-    /** Returns after the commit. Many threads call it at once. */
+    /** Returns after the commit. Called concurrently by many threads. */
     Receipt sell(Order order) throws Exception;
 
-    /** Fails unless the contender's own records fit the sales that it has made so far, of which the given one is the last. */
+    /** Fails unless the contender's own records match the sales made so far, of which the given order is the last. */
     default void verify(long sales, Order last) throws Exception {}
 }

@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** One application in which the contenders take turns, so that all use the same pool and tables. For one thread. */
+/** One application in which the contenders take turns, so that all use the same pool and tables. Not thread-safe. */
 final class Shop implements AutoCloseable {
 
     static final int MAXIMUM_THREADS = 100;
@@ -84,7 +84,7 @@ final class Shop implements AutoCloseable {
         ledger.verifySales(afterId, trial.succeeded());
         ledger.verifyCharges(charges);
         ledger.verifyRefunds(0);
-        // A single caller shares no commit with another one
+        // A single caller cannot share its commits with other callers
         if (threads == 1 && contender != Contender.PLAIN && commitsPerSale < 2) {
             throw new IllegalStateException(contender.label + " must commit a record before each sale, but made "
                     + commitsPerSale + " commits for each.");

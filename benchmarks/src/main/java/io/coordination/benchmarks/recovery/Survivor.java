@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** An instance in this JVM that undoes the operations of one {@link Victim} after another. For one thread. */
+/** An instance in this JVM that undoes the operations of successive {@link Victim}s. Not thread-safe. */
 final class Survivor implements AutoCloseable {
 
     private static final String CONCURRENCY = "coordination.operations.concurrency=";
 
-    /** The seconds count from the kill. */
+    /** Times are measured from the kill. */
     record Recovery(double secondsToFirstBegin, double secondsToLastCommit, int repeatedRollbacks) {}
 
     private final List<String> properties;
@@ -36,7 +36,7 @@ final class Survivor implements AutoCloseable {
         ledger.create(1);
     }
 
-    /** Returns when a new victim has so many operations open. */
+    /** Starts a new victim and returns once it has the given number of operations open. */
     void startVictim(Victim.Method method, int operations) throws IOException, InterruptedException {
         List<String> arguments =
                 new ArrayList<>(List.of(method.name(), Long.toString(refunded), Integer.toString(operations)));
@@ -44,14 +44,14 @@ final class Survivor implements AutoCloseable {
         // One slot is reserved for critical operations
         arguments.add(CONCURRENCY + (operations + 1));
         arguments.add("coordination.node-id=victim-" + refunded);
-        // The speed of a victim is not measured, and the option shortens its start
+        // The victim's speed is not measured, and this option shortens its startup
         victim = new ChildProcess(List.of("-XX:TieredStopAtLevel=1"), Victim.class, arguments);
         open = operations;
         ledger.verifySales(refunded, open);
     }
 
     void killVictim() throws InterruptedException {
-        // The operations of a living process must not be undone
+        // The operations of a live process must not be undone
         ledger.verifyRefunds(refunded);
         killed = System.nanoTime();
         Objects.requireNonNull(victim).kill();

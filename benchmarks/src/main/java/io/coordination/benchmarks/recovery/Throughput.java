@@ -18,10 +18,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-/** The rates of the contenders on one database. */
+/** Measures the throughput of the contenders on one database. */
 final class Throughput {
 
-    /** The JIT compiler is quiet when it works for less than this part of a trial. */
+    /** The JIT compiler is considered idle when it runs for less than this fraction of a trial. */
     private static final double QUIET = 0.1;
 
     private static final int MAXIMUM_WARM_UP_TRIALS = 15;
@@ -65,7 +65,7 @@ final class Throughput {
         }
     }
 
-    /** On two cores, the compiler takes a third of the processor from a contender for up to a minute. */
+    /** On two cores, the JIT compiler uses a third of the CPU for up to a minute, which slows the contender. */
     private void warmUp(Shop shop, Contender contender, List<Body> bodies) throws Exception {
         CompilationMXBean compiler = ManagementFactory.getCompilationMXBean();
         Duration length = schedule.iteration().multipliedBy(3);

@@ -9,7 +9,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.LongStream;
 
-/** A process that opens operations, prints {@code READY}, and waits to be killed. It also ends with its parent. */
+/** A process that opens operations, prints {@code READY}, and waits to be killed. It also exits with its parent. */
 final class Victim {
 
     private static final int THREADS = 32;

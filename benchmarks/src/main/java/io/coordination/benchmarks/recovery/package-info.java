@@ -1,4 +1,7 @@
-/** Durable operations beside their peers, and their recovery after a kill. Begin reading at {@code RecoverySuite}. */
+/**
+ * Compares durable operations with competing libraries, and measures their recovery after a kill. Start reading at
+ * {@code RecoverySuite}.
+ */
 @NullMarked
 package io.coordination.benchmarks.recovery;
 
