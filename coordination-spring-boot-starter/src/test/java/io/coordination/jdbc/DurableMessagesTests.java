@@ -56,7 +56,9 @@ import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Messages that are written in the transaction of their caller, and sent after its commit whoever is there then. */
+/**
+ * Tests for messages that are written in the caller's transaction, and sent after the commit by any running instance.
+ */
 @Timeout(120)
 @ParameterizedClass
 @StoreSource
@@ -64,7 +66,7 @@ class DurableMessagesTests {
 
     private static final String TOPIC = "sales";
 
-    /** Either: as databases refuse statements there, or not. */
+    /** "either" means that the outcome depends on whether the database rejects statements at that point. */
     private static final String EXPECTED = """
             without a transaction               sent
             in a transaction                    sent
@@ -240,7 +242,7 @@ class DurableMessagesTests {
         assertThat(outbox.claim(rows, owner, List.of(id))).hasSize(1);
         assertThat(outbox.claim(rows, other, List.of(new MessageId(other, 1)))).isEmpty();
         assertThat(outbox.claim(rows, owner, List.of(id)))
-                .as("again, after an error")
+                .as("a retry after an error")
                 .hasSize(1);
 
         assertThat(outbox.first(owner, 1)).extracting(Row::id).containsExactly(id);
@@ -297,7 +299,7 @@ class DurableMessagesTests {
         return messages.publish(TOPIC, word, UNTIL_HANDLED).toCompletableFuture();
     }
 
-    /** Shortens the two seconds between searches of the outbox. Timeouts are longer, and stay as they are. */
+    /** Shortens the two-second interval between outbox scans. Timeouts are longer, and are not affected. */
     private Scheduler withShortPauses() {
         return new Scheduler() {
             @Override
@@ -352,7 +354,7 @@ class DurableMessagesTests {
         }
     }
 
-    /** Of a node of this test. */
+    /** Returns the inbox of a node id that is unique to this test. */
     private JdbcInbox inbox(String node) {
         return new JdbcInbox(data, new JdbcTransactionManager(data), node + " of " + application);
     }

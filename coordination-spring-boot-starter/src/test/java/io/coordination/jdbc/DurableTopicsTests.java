@@ -37,7 +37,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 
-/** Durable messages stay until each registered listener has handled them, on each database. */
+/** Verifies on each database that durable messages are retained until every registered listener has handled them. */
 @Timeout(120)
 @ParameterizedClass
 @StoreSource
@@ -199,7 +199,7 @@ class DurableTopicsTests {
         assertThat(released.claim(rows.subList(0, 10), owner, ids)).hasSize(10);
         Instance first = shop.start("first", mails(), once("shipping", message -> shop.ship(message.payload())));
 
-        // Its broadcast comes as well, before or after the takeover
+        // The broadcast of the message also arrives, before or after the takeover
         for (int twice = 0; twice < 2; twice++) {
             first.tables().store().log().accept(TOPIC, owner, ids.get(0), text(orders.get(0)));
         }
@@ -221,7 +221,7 @@ class DurableTopicsTests {
             TopicLog log = tables.store().log();
             log.adopt(owner, Set.of());
             log.adopt(owner, Set.of());
-            // An instance of the last release takes it over, and broadcasts it
+            // An instance of the previous release takes the row over, and broadcasts it
             assertThat(released.claim(released.first(owner, 9), taker, List.of(id)))
                     .hasSize(1);
             log.accept(TOPIC, taker, id, text("order"));

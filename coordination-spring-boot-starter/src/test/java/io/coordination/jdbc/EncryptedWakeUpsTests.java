@@ -30,7 +30,10 @@ import org.postgresql.PGNotification;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
-/** Three instances on PostgreSQL, and a role without rights that listens. No instance polls, so only wake-ups tell it of a lock. */
+/**
+ * Runs three instances on PostgreSQL while an unprivileged role listens. No instance polls, so only wake-ups notify an
+ * instance of a free lock.
+ */
 @Timeout(120)
 @Tag("servers")
 class EncryptedWakeUpsTests {
@@ -134,7 +137,7 @@ class EncryptedWakeUpsTests {
         new JdbcTemplate(database).execute("truncate " + table.name());
         LeaseRequest held = holder.take(ACCOUNT);
         first.waitFor(ACCOUNT);
-        assertThat(holder.wakeUps()).as("the holder has the deleted key").isEmpty();
+        assertThat(holder.wakeUps()).as("the holder still uses the deleted key").isEmpty();
 
         holder.release(held);
 
@@ -165,7 +168,10 @@ class EncryptedWakeUpsTests {
         });
     }
 
-    /** The notifications that the role without rights has got since the last call, but for the markers of this test. */
+    /**
+     * Returns the notifications that the unprivileged role has received since the last call, excluding this test's
+     * markers.
+     */
     private List<String> notifications() throws SQLException {
         String end = SharedWakeUps.text(SharedWakeUps.EVERYBODY, holder.sendMarker());
         List<String> texts = new ArrayList<>();
@@ -198,7 +204,7 @@ class EncryptedWakeUpsTests {
             store = new JdbcLeaseStore(database, table, PATIENCE, postgres.wakeUps());
             Object unused = postgres.wakeUps().subscribe(heard::add);
             instances.add(this);
-            // Notifications are lost until it listens
+            // Notifications are lost until the instance is listening
             Awaitility.await().atMost(PATIENCE).until(() -> {
                 sendMarker();
                 return !heard.isEmpty();
@@ -228,7 +234,10 @@ class EncryptedWakeUpsTests {
             store.release(request.resource(), request.ticket());
         }
 
-        /** The wake-ups since the last call. Notifications keep their order, so all have come when a later marker has. */
+        /**
+         * Returns the wake-ups since the last call. Notifications keep their order, so all of them have arrived once a
+         * later marker has.
+         */
         List<Resource> wakeUps() {
             Resource end = sendMarker();
             Awaitility.await()

@@ -29,7 +29,10 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 
-/** A connection to another database of the server accepts LISTEN and gets nothing, like one through a pooler. */
+/**
+ * Simulates a connection pooler with a connection to another database on the server, which accepts LISTEN but receives
+ * nothing.
+ */
 @ExtendWith(OutputCaptureExtension.class)
 @Tag("servers")
 class FallbackMailboxTests {

@@ -32,7 +32,7 @@ import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 
-/** What the database rolls back, or refuses, leaves nothing half done. */
+/** Verifies that a transaction that the database rolls back or rejects leaves no partial changes. */
 @Timeout(60)
 @ParameterizedClass
 @StoreSource
@@ -197,7 +197,7 @@ class GivenUpTransactionTests {
         assertThat(charged).hasValue(1);
     }
 
-    /** Others know that the actions have begun, and would after a crash. */
+    /** Verifies that other callers can see that the actions have started, as they would after a crash. */
     private void charge() {
         charged.incrementAndGet();
         assertThat(CompletableFuture.supplyAsync(() -> fire(states.of(order, run), "reserve"))
@@ -213,7 +213,7 @@ class GivenUpTransactionTests {
 
         assertThatThrownBy(() -> inbox.handleOnce("board", message, () -> {
                     sell();
-                    // As after a deadlock that the handler has caught
+                    // Simulates a deadlock that the handler has caught
                     jdbc.execute((ConnectionCallback<Void>) GivenUpTransactionTests::rollBack);
                     sell();
                 }))

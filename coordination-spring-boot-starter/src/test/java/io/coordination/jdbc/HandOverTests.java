@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedClass;
 
-/** Ten instances wait for one lock, and ask again only when they are woken. */
+/** Ten instances wait for one lock, and retry only when they are woken. */
 @ParameterizedClass
 @StoreSource({"H2", "POSTGRESQL", "MARIADB", "MYSQL", "REDIS", "REDIS_CLUSTER"})
 @Timeout(120)
@@ -40,7 +40,7 @@ class HandOverTests {
     void queueUp() throws Exception {
         take(holder);
         askInVain(waiters);
-        assertThat(under.wakeUps()).as("the holder hears of the first waiter").containsExactly(wakeUpOf(holder));
+        assertThat(under.wakeUps()).as("the holder is notified of the first waiter").containsExactly(wakeUpOf(holder));
     }
 
     @AfterEach
@@ -82,7 +82,7 @@ class HandOverTests {
         release(holder);
         assertThat(under.wakeUps()).containsExactly(wakeUpOf(waiters.get(0)));
 
-        // As its poll for free locks makes it do
+        // Retry, as the waiter's poll for free locks would cause it to
         Awaitility.await()
                 .pollInterval(Duration.ofMillis(50))
                 .until(() -> under.store.acquire(living.get(0)) instanceof AcquireAnswer.Granted);

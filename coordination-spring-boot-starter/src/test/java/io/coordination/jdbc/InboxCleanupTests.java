@@ -218,7 +218,7 @@ class InboxCleanupTests {
         }
     }
 
-    /** Writes the same rows, and records no use. */
+    /** Writes the same rows as the current release, but does not record their use. */
     private void olderRelease(String receiver, ProcessId sender, long number) throws Exception {
         new Instance(receiver).inbox.handleOnce("board", new MessageId(sender, number), () -> {});
     }

@@ -12,7 +12,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.data.redis.connection.RedisConnection;
 
-/** The fixtures lead to the servers that the page on compatibility names. Otherwise the system tests could pass on the embedded ones. */
+/**
+ * Verifies that the fixtures connect to the servers named on the compatibility page. Otherwise the system tests could
+ * pass on the embedded servers.
+ */
 @Tag("system")
 class InstalledServersTests {
 

@@ -37,7 +37,7 @@ class JdbcFencingGuardMisuseTests {
     void inATransactionOfAnotherDataSourceTheCheckIsRefused() {
         assertThatIllegalStateException()
                 .isThrownBy(() -> inTransaction(h2(), () -> guard.check(SEAT, TOKEN)))
-                .withMessageContaining("not one of the guard's data source");
+                .withMessageContaining("does not use the guard's data source");
     }
 
     @Test

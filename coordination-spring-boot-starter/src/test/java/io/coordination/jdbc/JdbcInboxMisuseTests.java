@@ -27,7 +27,7 @@ class JdbcInboxMisuseTests {
         assertThatIllegalStateException()
                 .isThrownBy(() -> inbox.handleOnce("board", MESSAGE, () -> handled.set(true)))
                 .withMessageContaining("box-b/17#1")
-                .withMessageContaining("not one of the inbox's data source")
+                .withMessageContaining("does not use the inbox's data source")
                 .withMessageContaining("Give the inbox the transaction manager of its data source");
         assertThat(handled).isFalse();
     }
@@ -54,7 +54,7 @@ class JdbcInboxMisuseTests {
     void whatIsNotAPlainIdentifierIsNotATableName() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new InboxTable("inbox; drop table seat"))
-                .withMessageContaining("an inbox table begins with a letter");
+                .withMessageContaining("an inbox table must begin with a letter");
     }
 
     private static DataSource h2() {

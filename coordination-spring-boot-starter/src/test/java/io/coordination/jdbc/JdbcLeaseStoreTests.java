@@ -28,7 +28,7 @@ import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionStatus;
 
-/** By the real clock of each database. */
+/** Tests against the real clock of each database. */
 @ParameterizedClass
 @StoreSource
 class JdbcLeaseStoreTests {
@@ -79,7 +79,7 @@ class JdbcLeaseStoreTests {
             transactions.rollback(transaction);
         }
         assertThat(store.acquire(request()))
-                .as("it is held although the transaction was rolled back")
+                .as("the lock is held although the transaction was rolled back")
                 .isInstanceOf(AcquireAnswer.Busy.class);
     }
 
@@ -151,7 +151,7 @@ class JdbcLeaseStoreTests {
         try (Statement set = connection.createStatement()) {
             set.execute(
                     switch (database) {
-                        // Its names are tables that have to be loaded first
+                        // Use an offset, because named zones require the time zone tables to be loaded
                         case MARIADB, MYSQL -> "set time_zone = '" + offset(zone) + "'";
                         default -> "set time zone '" + zone + "'";
                     });

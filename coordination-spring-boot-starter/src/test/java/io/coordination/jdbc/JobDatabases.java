@@ -5,14 +5,17 @@ import java.util.Map;
 import org.postgresql.ds.PGSimpleDataSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** Databases for applications with jobs and a pool of their own. They are apart from those of other tests, on the same servers. */
+/**
+ * Databases for applications that have jobs and their own pool. They run on the same servers as the databases of other
+ * tests, but are separate from them.
+ */
 public final class JobDatabases {
 
     private static final Map<String, String> URLS = new HashMap<>();
 
     private JobDatabases() {}
 
-    /** Returns the address with the user, for H2, POSTGRESQL, MARIADB or MYSQL. */
+    /** Returns the JDBC URL, including the user, for H2, POSTGRESQL, MARIADB or MYSQL. */
     public static synchronized String url(String database) {
         return URLS.computeIfAbsent(database, name -> create(RealDatabase.valueOf(name)));
     }

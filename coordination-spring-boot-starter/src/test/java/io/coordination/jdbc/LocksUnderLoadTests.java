@@ -22,7 +22,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Two copies with default settings. On a database, they share a pool of ten connections. */
+/** Runs two instances with default settings. With a database, they share a pool of ten connections. */
 @Timeout(120)
 class LocksUnderLoadTests {
 

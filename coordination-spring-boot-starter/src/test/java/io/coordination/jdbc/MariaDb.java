@@ -11,12 +11,15 @@ import java.nio.file.StandardOpenOption;
 import java.sql.SQLException;
 import org.mariadb.jdbc.MariaDbDataSource;
 
-/** A real MariaDB, which ends with the tests. */
+/** A real MariaDB server that stops when the tests end. */
 public final class MariaDb {
 
     private MariaDb() {}
 
-    /** One at a time on this machine: a server removes temporary tables of others when it is installed. */
+    /**
+     * Installs one server at a time on this machine, because an installation removes the temporary tables of other
+     * servers.
+     */
     private static DB install(DBConfigurationBuilder settings) throws IOException {
         Path lock = Path.of(System.getProperty("java.io.tmpdir"), "coordination-mariadb.lock");
         try (FileChannel file = FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
@@ -28,22 +31,22 @@ public final class MariaDb {
     public static MariaDbDataSource start() {
         try {
             int port = FreePort.find();
-            // Each JVM has its own programs, because it deletes them when it ends
+            // Each JVM needs its own binaries, because it deletes them on exit
             Path programs = Files.createTempDirectory("coordination-mariadb");
             DBConfigurationBuilder settings = DBConfigurationBuilder.newBuilder();
             settings.setPort(port);
             settings.setBaseDir(programs.toFile());
             settings.setLibDir(programs.resolve("libs").toFile());
             settings.addArg("--user=root");
-            // What is committed has to be there for others, and need not survive a power cut
+            // Commits must be visible to other connections, but need not survive a power failure
             settings.addArg("--innodb-flush-log-at-trx-commit=0");
-            // With TLS the server first makes a certificate, which can take half a minute
+            // With TLS, the server first generates a certificate, which can take half a minute
             settings.addArg("--skip-ssl");
             install(settings).start();
             return new MariaDbDataSource(
                     "jdbc:mariadb://localhost:" + port + "/coordination?user=root&createDatabaseIfNotExist=true");
         } catch (SQLException | IOException e) {
-            throw new IllegalStateException("MariaDB does not start.", e);
+            throw new IllegalStateException("MariaDB failed to start.", e);
         }
     }
 }

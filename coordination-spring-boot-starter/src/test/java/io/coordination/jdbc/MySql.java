@@ -6,10 +6,16 @@ import java.nio.file.Path;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/** The installed MySQL, which starts once and ends with the JVM. Only system tests may use it, with Connector/J on the class path. */
+/**
+ * The installed MySQL server, which starts once and stops with the JVM. Only system tests may use it, with Connector/J
+ * on the classpath.
+ */
 public final class MySql {
 
-    /** Ends the columns of a test's table that has no primary key, which this server requires. Other databases skip it. */
+    /**
+     * Append this to the columns of a test table that has no primary key, which this server requires. Other databases
+     * ignore it.
+     */
     public static final String HIDDEN_KEY = " /*!80023 , id serial invisible primary key */";
 
     private static final String SERVER = "jdbc:mysql://127.0.0.1:%d/";
@@ -24,7 +30,7 @@ public final class MySql {
         return urlPattern(database).formatted(port());
     }
 
-    /** The same URL with {@code %d} for the port, so that it can lead through a wire. */
+    /** Returns the same URL with {@code %d} in place of the port, so that connections can go through a proxy. */
     public static String urlPattern(String database) {
         return SERVER + database + OPTIONS + "&user=shop&password=secret&createDatabaseIfNotExist=true";
     }
@@ -40,7 +46,7 @@ public final class MySql {
         Path mysqld = ServerProgram.MYSQL.find();
         DatabaseProcess process = new DatabaseProcess("mysql");
         String data = "--datadir=" + process.folder().resolve("data");
-        // What is committed has to be there for others, and need not survive a power cut
+        // Commits must be visible to other connections, but need not survive a power failure
         String noFlush = "--innodb-flush-method=nosync";
         process.initialize(mysqld, "--no-defaults", "--initialize-insecure", data, noFlush);
         int free = FreePort.find();
@@ -58,7 +64,7 @@ public final class MySql {
                 "--socket=socket",
                 "--mysqlx=off",
                 "--performance-schema=off",
-                // As some hosted servers have them
+                // Settings that some hosted servers use
                 "--sql-require-primary-key=on",
                 "--default-time-zone=+05:45");
         JdbcTemplate root = new JdbcTemplate(new DriverManagerDataSource(asRoot));

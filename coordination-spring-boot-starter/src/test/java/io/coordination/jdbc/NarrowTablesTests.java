@@ -21,7 +21,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** Tables whose columns cannot hold every name. Names that look the same there are still apart. */
+/**
+ * Tests tables whose columns cannot store every character. Names that look the same in such a table must still be
+ * distinct.
+ */
 @ParameterizedClass
 @StoreSource({"MARIADB", "MYSQL"})
 class NarrowTablesTests {
