@@ -26,12 +26,15 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** The next holder of a lock does not build on the work of an open operation. The survivor does not scan, so only that holder can undo it. */
+/**
+ * Verifies that the next holder of a lock does not build on the work of an open operation. The survivor does not scan
+ * the journal, so only that holder can roll it back.
+ */
 abstract class LockCases extends Scenario {
 
     private final Resource seat = Resource.of("seat", order.seats().get(0));
 
-    /** Ways to take a lock. */
+    /** The ways to acquire a lock. */
     enum Holder {
         ANNOTATION,
         SEVERAL_KEYS,
@@ -105,8 +108,8 @@ abstract class LockCases extends Scenario {
         holdAt(
                 "owner charges",
                 () -> owner.locks.call(around, LockOptions.defaults(), lease -> owner.shop.charge(order)));
-        // No annotation names this lock, so the survivor learns of it in a poll. It has many of them before a lease
-        // ends.
+        // No annotation names this lock, so the survivor discovers it by polling. It polls many times before a lease
+        // expires.
         int surveys = script.count("survivor before survey");
         Cluster.await(() -> script.count("survivor before survey") >= surveys + 2);
         owner.pause();
@@ -253,7 +256,7 @@ abstract class LockCases extends Scenario {
         assertThat(script.reached()).containsSubsequence("survivor refunds", "survivor works");
     }
 
-    /** No clock is moved here: the leases end by themselves. */
+    /** This test does not advance any clock; the leases expire in real time. */
     @Test
     void withLocksInRedisTheNextHolderUndoesTheOpenOperationFirst() {
         int redis = RealRedis.connections().getPort();

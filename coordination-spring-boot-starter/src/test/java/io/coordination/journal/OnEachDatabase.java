@@ -5,7 +5,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import org.junit.jupiter.params.ParameterizedTest;
 
-/** For cases in which SQL or locking differs. Other tests run on PostgreSQL. */
+/** Marks a test that runs on every database, because the SQL or locking differs. Other tests run on PostgreSQL only. */
 @Retention(RetentionPolicy.RUNTIME)
 @ParameterizedTest
 @StoreSource

@@ -12,7 +12,7 @@ import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** An owner is taken for dead, and goes on. */
+/** Cases in which an owner is presumed dead and then resumes. */
 abstract class PausedOwnerCases extends Scenario {
 
     @OnEachDatabase
@@ -91,7 +91,10 @@ abstract class PausedOwnerCases extends Scenario {
         assertThat(tickets(order)).isZero();
     }
 
-    /** On PostgreSQL, the verdict of a method's own transaction is sent with the commit, and is never open. */
+    /**
+     * Uses the caller's transaction because, on PostgreSQL, the verdict of a method's own transaction is sent with the
+     * commit and is never open.
+     */
     private Receipt chargeInCallersTransaction() {
         return owner.transaction().execute(status -> owner.shop.charge(order));
     }

@@ -14,7 +14,7 @@ import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Faults of the instances that take over. */
+/** Cases in which the instances that take over an operation fail. */
 abstract class RecoveryCases extends Scenario {
 
     @Test

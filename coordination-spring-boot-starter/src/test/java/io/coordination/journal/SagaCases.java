@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Durable operations within other operations. */
+/** Cases in which durable operations are nested in other operations. */
 abstract class SagaCases extends Scenario {
 
     private final Order parcel = new Order(order.id(), List.of("parcel"));

@@ -15,7 +15,7 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
-/** The fields and steps that the cases of {@link DurableOperationsTests} share. */
+/** The fields and helper methods shared by the cases of {@link DurableOperationsTests}. */
 class Scenario {
 
     final Order order = newOrder();
@@ -50,7 +50,7 @@ class Scenario {
         return new Order(id, List.of("seat-" + id));
     }
 
-    /** Calls on a new thread. */
+    /** Runs the call on a new thread. */
     final <T> CompletableFuture<T> async(Callable<T> call) {
         CompletableFuture<T> result = new CompletableFuture<>();
         calls.add(result);
@@ -66,10 +66,10 @@ class Scenario {
         return result;
     }
 
-    /** A call that waits at a point of the script. */
+    /** A call that is blocked at a point of the script. */
     record Held<T>(Script.Gate gate, CompletableFuture<T> result) {
 
-        /** Lets it go on, and returns its result or throws its exception. */
+        /** Unblocks the call, and returns its result or throws its exception. */
         T finish() {
             gate.open();
             return resultOf(result);
@@ -86,7 +86,7 @@ class Scenario {
         return new Held<>(gate, result);
     }
 
-    /** Stops the owner at a point of a call. For the others it is dead, until a test resumes it. */
+    /** Pauses the owner at a point in a call. It appears dead to the other instances until a test resumes it. */
     final <T> Held<T> pauseAt(String point, Callable<T> call) {
         Held<T> held = holdAt(point, call);
         owner.pause();
@@ -114,7 +114,7 @@ class Scenario {
         return undos(order);
     }
 
-    /** As {@link #awaitRecovery}, after the calls have ended too. */
+    /** Like {@link #awaitRecovery}, but also waits for the calls to end. */
     final List<Script.Undo> finalUndos() {
         cluster.awaitAllClosed();
         return undos(order);

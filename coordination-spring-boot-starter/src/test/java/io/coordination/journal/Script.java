@@ -15,17 +15,17 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Lets a test act at exact points of its instances. A point is a node id and an event: "owner charges" in the {@link Shop}, or "survivor before end" and
- * "survivor after end" around a call of the {@link Journal}.
+ * Lets a test act at precise points in its instances. A point is a node id followed by an event, such as "owner
+ * charges" in the {@link Shop}, or "survivor before end" and "survivor after end" around a {@link Journal} call.
  */
 final class Script {
 
     static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    /** A run of a rollback. */
+    /** One execution of a rollback. */
     record Undo(String node, String step, Shop.Order order, RollbackContext context) {}
 
-    /** Holds threads until it is opened. It ignores interrupts, as a stopped process does. */
+    /** Blocks threads until it is opened. Like a paused process, it ignores interrupts. */
     static final class Gate {
         private final CompletableFuture<Boolean> reached = new CompletableFuture<>();
         private final CompletableFuture<Boolean> opened = new CompletableFuture<>();
@@ -84,7 +84,7 @@ final class Script {
         always.remove(point);
     }
 
-    /** Holds the first thread that comes. */
+    /** Blocks the first thread that reaches the point. */
     Gate hold(String point) {
         Gate gate = newGate();
         once(point, gate::pass);
@@ -107,7 +107,7 @@ final class Script {
         throw new IllegalStateException("Failed on purpose");
     }
 
-    /** Lets all threads go on undisturbed. */
+    /** Removes all actions and releases all blocked threads. */
     void end() {
         once.clear();
         always.clear();

@@ -13,12 +13,15 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import reactor.core.publisher.Mono;
 
-/** The bean under test. Its bodies and rollbacks report to the {@link Script}, which stands for the remote systems. */
+/**
+ * The bean under test. Its bodies and rollbacks report to the {@link Script}, which plays the role of the remote
+ * systems.
+ */
 class Shop {
 
     record Order(String id, List<String> seats) {}
 
-    /** @param attemptId empty if the body has not read it */
+    /** @param attemptId empty if the body did not read it */
     record Receipt(Order order, String node, String attemptId) {}
 
     private final String node;
@@ -75,7 +78,7 @@ class Shop {
         script.reach(node + " charges");
     }
 
-    /** It has no transaction, and does not read its attempt id. */
+    /** Runs without a transaction, and does not read its attempt id. */
     @AtomicOperation(name = "pay", id = "#order.id", rollback = "refund", durable = true)
     public Receipt pay(Order order) {
         script.reach(node + " charges");

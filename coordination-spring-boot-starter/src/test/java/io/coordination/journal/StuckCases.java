@@ -14,10 +14,10 @@ import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 
-/** Rollbacks that fail. The backoff is an hour, so a further try comes only when a test asks for it. */
+/** Cases in which rollbacks fail. The backoff is one hour, so a retry happens only when a test triggers it. */
 abstract class StuckCases extends Scenario {
 
-    /** The body fails, and so does each rollback. */
+    /** Runs an operation whose body and rollbacks all fail. */
     private StuckOperation getStuck() {
         script.once("owner charges", Script::fail);
         script.always("owner refunds", Script::fail);
@@ -112,7 +112,7 @@ abstract class StuckCases extends Scenario {
         assertThat(awaitStuck(stuck -> true).problem()).contains("has not ended");
     }
 
-    /** To the journal, a try without a last write looks like a crash. */
+    /** To the journal, an attempt without a final write looks like a crash. */
     @Test
     void aRollbackThatKeepsKillingItsInstanceWaitsForAnOperator() {
         script.always("survivor before write", Script::fail);

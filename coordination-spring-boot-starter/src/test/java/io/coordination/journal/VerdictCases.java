@@ -24,7 +24,7 @@ import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Faults between the end of the body and the answer. */
+/** Cases with faults between the end of the body and the response to the caller. */
 abstract class VerdictCases extends Scenario {
 
     @OnEachDatabase
@@ -38,7 +38,7 @@ abstract class VerdictCases extends Scenario {
         assertThat(tickets(order)).isOne();
     }
 
-    /** The driver of H2 has no network time-out. */
+    /** Excludes H2, whose driver has no network timeout. */
     @ParameterizedTest
     @StoreSource({"POSTGRESQL", "MARIADB", "MYSQL"})
     void aCommitWhoseAnswerIsLostCountsAsASuccess(Database database) {
@@ -128,7 +128,7 @@ abstract class VerdictCases extends Scenario {
         awaitRecovery();
         owner.resume();
 
-        // PostgreSQL answers the insert with a serialization failure
+        // PostgreSQL rejects the insert with a serialization failure
         assertThatThrownBy(call::finish)
                 .isInstanceOfAny(DurableOperationException.class, ConcurrencyFailureException.class);
 
@@ -145,7 +145,7 @@ abstract class VerdictCases extends Scenario {
         });
     }
 
-    /** Transactions that cannot carry the verdict. */
+    /** Transactions in which the verdict cannot be written. */
     enum Foreign {
         READ_ONLY,
         OTHER_DATA_SOURCE
@@ -205,7 +205,7 @@ abstract class VerdictCases extends Scenario {
         Cluster.await(() -> commit.isReached() || first.isDone());
         boolean wasInTime = commit.isReached();
 
-        // The time-out of a later call shows that the time of the first one is over too
+        // Once a later call has timed out, the timeout of the first call has elapsed too
         Order late = newOrder();
         script.once("owner charges", () -> {
             CompletableFuture<Boolean> cancelled = new CompletableFuture<>();
@@ -217,7 +217,7 @@ abstract class VerdictCases extends Scenario {
 
         Cluster.await(first::isDone);
         cluster.awaitAllClosed();
-        // After a pause of the JVM, the first call may have timed out before its verdict too
+        // If the JVM paused, the first call may also have timed out before its verdict
         assertThat(first.isCompletedExceptionally()).isEqualTo(!wasInTime);
         assertThat(tickets(order)).isEqualTo(wasInTime ? 1 : 0);
         assertThat(tickets(late)).isZero();

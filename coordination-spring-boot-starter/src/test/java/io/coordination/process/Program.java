@@ -10,24 +10,23 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A program of this machine that a test runs. */
+/** Locates an installed program that a test runs. */
 public final class Program {
 
     private Program() {}
 
     /**
-     * Finds a program. Without it the test fails.
+     * Finds a program, and fails the test if it is missing.
      *
      * @param advice what to install
-     * @param names what it may be called; the first one is also the property or environment variable that names its file
+     * @param names the possible executable names; the first is also the name of the property or environment variable
+     *     that overrides the path
      */
     public static Path find(String advice, String... names) {
         return candidates(names)
                 .filter(Files::isExecutable)
                 .findFirst()
-                .orElseGet(() -> fail("There is no " + String.join(", no ", names) + " on the PATH. " + advice
-                        + ", or name it with -D" + names[0] + "=... or the environment variable "
-                        + variable(names[0]) + "."));
+                .orElseGet(() -> fail("None of " + String.join(", ", names) + " was found on the PATH. " + advice + ", or set its path with -D" + names[0] + "=... or the environment variable " + variable(names[0]) + "."));
     }
 
     private static String variable(String name) {
@@ -39,7 +38,7 @@ public final class Program {
         if (named != null) {
             return Stream.of(Path.of(named));
         }
-        // Where servers are, which not every PATH has
+        // Servers are installed in /usr/sbin, which is not always on the PATH
         List<String> folders = Stream.concat(
                         Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator)),
                         Stream.of("/usr/sbin"))

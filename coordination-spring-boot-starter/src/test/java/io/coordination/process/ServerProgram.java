@@ -7,7 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
-/** The servers that must be installed for the system tests, each in the version that the manual names. */
+/** The servers that must be installed for the system tests, each in the version that the manual specifies. */
 public enum ServerProgram {
     MYSQL("MySQL 8.4", "mysqld", "Ver 8.4."),
     POSTGRESQL("PostgreSQL 18", "postgres", "(PostgreSQL) 18."),
@@ -28,7 +28,7 @@ public enum ServerProgram {
         return Boolean.getBoolean("coordination.test.installed-servers");
     }
 
-    /** Finds the program. The test fails if it is missing, or is of another product or version. */
+    /** Finds the program. The test fails if it is missing, or is a different product or version. */
     public Path find() {
         Path file = Program.find("Install " + product, program);
         try {
@@ -36,7 +36,7 @@ public enum ServerProgram {
                     .redirectErrorStream(true)
                     .start();
             assertThat(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
-                    .as("%s must be %s. Name another file with -D%s=...", file, product, program)
+                    .as("%s must be %s. Set a different path with -D%s=...", file, product, program)
                     .contains(version);
             return file.toRealPath();
         } catch (IOException e) {

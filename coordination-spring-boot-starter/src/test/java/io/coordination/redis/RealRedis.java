@@ -10,7 +10,10 @@ import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactor
 import redis.embedded.RedisServer;
 import redis.embedded.core.RedisServerBuilder;
 
-/** A real Redis, which ends with the tests. It is Valkey if the installed servers {@linkplain ServerProgram#areInUse are in use}. */
+/**
+ * A real Redis server that is stopped when the tests end. Valkey is used instead if the installed servers
+ * {@linkplain ServerProgram#areInUse are in use}.
+ */
 public final class RealRedis {
 
     private static LettuceConnectionFactory connections;
@@ -48,13 +51,13 @@ public final class RealRedis {
         return cluster;
     }
 
-    /** Prepares a further server, which the caller starts and stops. */
+    /** Prepares an additional server, which the caller must start and stop. */
     static RedisServerBuilder server(int port) throws IOException {
         RedisServerBuilder server = RedisServer.newRedisServer().port(port);
         if (!ServerProgram.areInUse()) {
             return server;
         }
-        // By default it would save its keys beside the program, and the next server would load them
+        // By default, the server would save its keys next to the executable, and the next server would load them
         Path folder = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "valkey");
         return server.executableProvider(() -> ServerProgram.VALKEY.find().toFile())
                 .setting("dir \"" + folder + "\"")

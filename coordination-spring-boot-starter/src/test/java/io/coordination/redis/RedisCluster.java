@@ -12,7 +12,7 @@ import org.springframework.data.redis.connection.RedisNode;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import redis.embedded.RedisServer;
 
-/** A real Redis Cluster of one server, which refuses scripts with several keys as all do. */
+/** A real single-node Redis Cluster. Like any cluster, it rejects scripts with keys in several slots. */
 public final class RedisCluster implements AutoCloseable {
 
     private static final int LAST_SLOT = 16_383;
@@ -21,9 +21,9 @@ public final class RedisCluster implements AutoCloseable {
     final RedisServer server;
 
     /**
-     * Starts it.
+     * Starts the cluster.
      *
-     * @param folder for its settings
+     * @param folder the directory for its configuration
      */
     public RedisCluster(Path folder) throws IOException {
         server = RealRedis.server(port)
@@ -50,7 +50,7 @@ public final class RedisCluster implements AutoCloseable {
         }
     }
 
-    /** {@return connections that nobody has started yet} */
+    /** {@return a connection factory that has not been started yet} */
     public LettuceConnectionFactory connections() {
         return new LettuceConnectionFactory(
                 new RedisClusterConfiguration().clusterNode(new RedisNode("127.0.0.1", port)));

@@ -35,7 +35,7 @@ class RedisJobStoreContractTests extends JobStoreContract {
         JEDIS_CLUSTER
     }
 
-    /** By default Jedis gives up after two seconds. */
+    /** The default Jedis timeout is only two seconds. */
     private static final JedisClientConfiguration PATIENT = JedisClientConfiguration.builder()
             .connectTimeout(Duration.ofMinutes(1))
             .readTimeout(Duration.ofMinutes(1))

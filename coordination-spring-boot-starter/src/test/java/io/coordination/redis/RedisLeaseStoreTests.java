@@ -38,7 +38,7 @@ import org.springframework.data.redis.core.StringRedisTemplate;
 import redis.clients.jedis.Jedis;
 import redis.embedded.RedisServer;
 
-/** A Redis that is emptied, started anew, and has fewer replicas than it should. */
+/** Tests with a Redis server that is flushed, restarted, or has too few replicas. */
 @Tag("servers")
 class RedisLeaseStoreTests {
 
@@ -83,7 +83,7 @@ class RedisLeaseStoreTests {
     void aLeaseThatTooFewReplicasKnowOfIsGivenBack() {
         assertThatExceptionOfType(IllegalStateException.class)
                 .isThrownBy(() -> new RedisLeaseStore(connections, "test", 1).acquire(request(1)))
-                .withMessageContaining("Only 0 of 1 replicas know of the lease on \"seat\" [12], which was given back");
+                .withMessageContaining("Only 0 of 1 replicas acknowledged the lease on \"seat\" [12], so it was released");
         assertThat(new RedisLeaseStore(connections, "test", 0).acquire(request(2)))
                 .isInstanceOf(AcquireAnswer.Granted.class);
     }
@@ -172,7 +172,7 @@ class RedisLeaseStoreTests {
         assertThat(new RedisLeaseStore(connections, "test", 0).warning()).contains("allkeys-random", "noeviction");
         assertThatExceptionOfType(IllegalStateException.class)
                 .isThrownBy(() -> states.load("order", "17"))
-                .withMessageContaining("may have removed it");
+                .withMessageContaining("may have evicted it");
     }
 
     @Test

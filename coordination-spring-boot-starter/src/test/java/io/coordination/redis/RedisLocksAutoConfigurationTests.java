@@ -51,7 +51,7 @@ class RedisLocksAutoConfigurationTests {
     static Stream<Supplier<RedisConnectionFactory>> clients() {
         RedisStandaloneConfiguration redis = new RedisStandaloneConfiguration(
                 "localhost", RealRedis.connections().getPort());
-        // By default Jedis gives up after two seconds
+        // The default Jedis timeout is only two seconds
         JedisClientConfiguration patient = JedisClientConfiguration.builder()
                 .connectTimeout(Duration.ofMinutes(1))
                 .readTimeout(Duration.ofMinutes(1))
@@ -108,7 +108,10 @@ class RedisLocksAutoConfigurationTests {
         });
     }
 
-    /** Each time another moment of a subscription is met. The factory waits for its threads when it is destroyed. */
+    /**
+     * Each iteration closes at a different point during subscription. The factory waits for its threads when it is
+     * destroyed.
+     */
     @ParameterizedTest
     @MethodSource("clients")
     @Timeout(60)

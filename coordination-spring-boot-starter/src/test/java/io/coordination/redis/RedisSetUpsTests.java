@@ -34,14 +34,14 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Redis as applications have it besides a single server of its own. */
+/** Tests for Redis setups other than a single dedicated server. */
 @Tag("servers")
 class RedisSetUpsTests {
 
     private final RedisStateStore states = new RedisStateStore(RealRedis.connections(), "set-ups");
     private final String order = UUID.randomUUID().toString();
 
-    /** Redis answers what is in a transaction when that is committed. */
+    /** Redis responds to commands in a transaction only when the transaction is committed. */
     @Test
     void aStateChangesInATransactionThatTheApplicationHasInRedis() {
         DataSource data = new DriverManagerDataSource("jdbc:h2:mem:redis-transactions");

@@ -11,7 +11,7 @@ import org.springframework.data.redis.connection.RedisStandaloneConfiguration;
 import org.springframework.data.redis.connection.jedis.JedisClientConfiguration;
 import org.springframework.data.redis.connection.jedis.JedisConnectionFactory;
 
-/** With both clients of Spring Data Redis. */
+/** Runs the contract with both Spring Data Redis clients. */
 @ParameterizedClass
 @ValueSource(booleans = {false, true})
 @Tag("servers")
@@ -20,7 +20,7 @@ class RedisStateStoreContractTests extends SharedStateStoreContract {
     private static final JedisConnectionFactory JEDIS = new JedisConnectionFactory(
             new RedisStandaloneConfiguration(
                     "localhost", RealRedis.connections().getPort()),
-            // By default Jedis gives up after two seconds
+            // The default Jedis timeout is only two seconds
             JedisClientConfiguration.builder()
                     .connectTimeout(Duration.ofMinutes(1))
                     .readTimeout(Duration.ofMinutes(1))

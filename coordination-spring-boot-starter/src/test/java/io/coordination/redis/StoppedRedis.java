@@ -15,7 +15,10 @@ import org.springframework.data.redis.connection.RedisConnection;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 import org.springframework.data.redis.core.StringRedisTemplate;
 
-/** Stores in a real Redis, each with keys of its own and a clock that is one of them. */
+/**
+ * Creates stores in a real Redis server. Each store has its own key prefix, and reads the time from a key that the test
+ * controls.
+ */
 final class StoppedRedis {
 
     private static final AtomicInteger NUMBERS = new AtomicInteger();
@@ -31,8 +34,8 @@ final class StoppedRedis {
         String clock = prefix + ":clock";
         StringRedisTemplate redis = new StringRedisTemplate(connections);
         RedisWakeUps wakeUps = new RedisWakeUps(connections, prefix, new ProcessId("test", 1));
-        // What is published before it listens is lost
-        Awaitility.await("wake-ups are heard")
+        // Messages published before the subscription is active are lost
+        Awaitility.await("the wake-up subscription is active")
                 .atMost(Duration.ofMinutes(1))
                 .until(() -> redis.convertAndSend(RedisLeaseStore.wakeUps(prefix), "hello") == 1);
         return new BlockingStoreUnderTest(
@@ -41,7 +44,7 @@ final class StoppedRedis {
                 micros -> redis.opsForValue().set(clock, Long.toString(micros)));
     }
 
-    /** Connections on which scripts read another clock. */
+    /** Returns a connection factory whose scripts read a different clock. */
     private static RedisConnectionFactory withTime(RedisConnectionFactory connections, String time) {
         return proxy(RedisConnectionFactory.class, (method, arguments) -> {
             Object result = method.invoke(connections, arguments);
