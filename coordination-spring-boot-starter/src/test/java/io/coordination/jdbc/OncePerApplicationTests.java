@@ -34,7 +34,7 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Listeners that run once for the application, on each database. */
+/** Tests for once-per-application listeners, on each database. */
 @Timeout(120)
 @ParameterizedClass
 @StoreSource
@@ -87,7 +87,7 @@ class OncePerApplicationTests {
         shop.start("worker", shipping()).close();
         Instance first = shop.start("a");
         Instance second = shop.start("b");
-        // They give no positions any more, as if they were killed after their commits
+        // Closed instances no longer assign positions, as if they were killed right after committing
         first.close();
         second.close();
         TransactionTemplate inner = Place.transaction(shop.data);
@@ -142,7 +142,7 @@ class OncePerApplicationTests {
         Instance instance = shop.start("a", withAttempts(Integer.MAX_VALUE, once("shipping", message -> {
             shop.ship(message.payload());
             if (isDown.get() && message.payload().startsWith("k0")) {
-                throw new IOException("The carrier does not answer.");
+                throw new IOException("The carrier is not responding.");
             }
             handled.add(message.payload());
         })));
@@ -177,7 +177,7 @@ class OncePerApplicationTests {
 
         shop.start("other", shipping());
         eventually(() -> {
-            // As if the lease had ended
+            // Simulate an expired lease
             shop.jdbc.update("update logged_outbox_key set due_at = 0 where owner like 'paused/%'");
             assertThat(shop.shipments()).hasSize(3);
         });
@@ -192,7 +192,7 @@ class OncePerApplicationTests {
         Instance instance = shop.start("a", once("shipping", message -> {
             shop.ship(message.payload());
             if (message.attempt() == 1) {
-                // As after a deadlock that the listener catches
+                // Simulate a deadlock exception that the listener catches
                 assertThatException().isThrownBy(() -> shop.jdbc.execute("select 1 from missing"));
                 if (!Dialect.of(shop.jdbc).failsAfterAnError()) {
                     shop.jdbc.execute("rollback");
@@ -255,7 +255,7 @@ class OncePerApplicationTests {
         shop.sell(shop.start("job"), List.of("k 1", "k 2"));
         Instance failing = shop.start("second", once("shipping", message -> {
             if (message.payload().equals("k 2")) {
-                throw new IOException("The carrier does not answer.");
+                throw new IOException("The carrier is not responding.");
             }
             handled.add(message.payload());
         }));

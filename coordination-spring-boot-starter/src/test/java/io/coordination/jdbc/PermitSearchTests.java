@@ -53,7 +53,7 @@ class PermitSearchTests {
             assertThat(permit(under.store.acquire(search))).isEqualTo(FIRST.plus(number));
             assertThat(under.store.renew(search.only(FIRST.plus(number)))).isInstanceOf(RenewAnswer.Renewed.class);
         }
-        assertThat(under.wakeUps()).as("a search joins no queue").isEmpty();
+        assertThat(under.wakeUps()).as("a search does not join any queue").isEmpty();
     }
 
     @Test
@@ -70,7 +70,7 @@ class PermitSearchTests {
     @Test
     void aRepeatedSearchGetsTheSameGrant() throws Exception {
         under.store.acquire(plain(FIRST, "b"));
-        // A cluster is searched in several steps, which do not look for the ticket's own lease
+        // In a cluster the search takes several steps, which do not check for the ticket's own lease
         LeaseRequest search = search(kind.name().endsWith("CLUSTER") ? FIRST.plus(1) : FIRST);
 
         AcquireAnswer answer = under.store.acquire(search);

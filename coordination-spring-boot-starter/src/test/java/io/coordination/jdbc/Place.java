@@ -10,7 +10,7 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Where an application may call us from. */
+/** The transactional contexts from which an application may call the starter. */
 enum Place {
     WITHOUT_A_TRANSACTION {
         @Override
@@ -112,10 +112,10 @@ enum Place {
     };
 
     /**
-     * Calls from this place.
+     * Runs the work in this context.
      *
-     * @param data where we keep what is to be kept
-     * @param other a database that has nothing to do with it
+     * @param dataSource the data source in which the starter stores its data
+     * @param unrelated an unrelated data source
      */
     abstract void call(Runnable work, DataSource data, DataSource other);
 
@@ -130,7 +130,7 @@ enum Place {
                 .executeWithoutResult(status -> TransactionSynchronizationManager.registerSynchronization(moment));
     }
 
-    /** Leaves a transaction of PostgreSQL aborted. */
+    /** Leaves a PostgreSQL transaction in the aborted state. */
     private static void insertTwice(DataSource data) {
         JdbcTemplate jdbc = new JdbcTemplate(data);
         String insert = "insert into coordination_fence (id, lock_name, lock_key, token) values (?, '', '', 0)";
@@ -139,7 +139,7 @@ enum Place {
         try {
             jdbc.update(insert, id);
         } catch (DuplicateKeyException caught) {
-            // As applications do that want a row to be there
+            // Ignored, as in an application that only wants to ensure that the row exists
         }
     }
 }

@@ -8,7 +8,10 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import org.postgresql.ds.PGSimpleDataSource;
 
-/** A real PostgreSQL, which ends with the tests. It is the installed one if those servers {@linkplain ServerProgram#areInUse are in use}. */
+/**
+ * Starts a real PostgreSQL server that stops when the tests end. The installed server is used if installed servers
+ * {@linkplain ServerProgram#areInUse are in use}.
+ */
 public final class Postgres {
 
     private Postgres() {}
@@ -34,7 +37,7 @@ public final class Postgres {
                 "--no-sync",
                 "--encoding=UTF8",
                 "--locale=C",
-                // Texts are not sorted by their bytes, as in most databases
+                // Like most real databases, use a collation that does not sort by bytes
                 "--locale-provider=icu",
                 "--icu-locale=en-US");
         int port = FreePort.find();
@@ -48,7 +51,7 @@ public final class Postgres {
                 "--unix_socket_directories=",
                 "--fsync=off",
                 "--max_connections=300",
-                // Shared memory in /dev/shm would outlast the killed server
+                // Shared memory in /dev/shm would be leaked when the server is killed
                 "--dynamic_shared_memory_type=mmap");
         PGSimpleDataSource database = new PGSimpleDataSource();
         database.setUrl(url);

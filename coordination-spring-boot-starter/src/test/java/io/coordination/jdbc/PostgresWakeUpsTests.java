@@ -27,7 +27,7 @@ class PostgresWakeUpsTests {
                 PostgresWakeUps there = new PostgresWakeUps(pool, new ProcessId("there", 1), PATIENCE)) {
             List<Resource> heardHere = heard(here.wakeUps());
             List<Resource> heardThere = heard(there.wakeUps());
-            // What is said before somebody listens is lost
+            // Notifications sent before the listener has started are lost
             Awaitility.await().until(() -> {
                 here.wakeUps().free(SEAT);
                 return heardThere.contains(SEAT) && heardHere.contains(SEAT);

@@ -41,7 +41,7 @@ class ReacquireTests {
     void onlyTheHolderTakesALockAgainAndOnlyIfNoOtherWaits(String kind) throws Exception {
         BlockingLeaseStore store = store(kind);
         assertThat(store.reacquire(request(1).ticket(), request(2)))
-                .as("never taken")
+                .as("never acquired")
                 .isNull();
         long first = ((AcquireAnswer.Granted) store.acquire(request(1))).tokenBase();
 
@@ -51,7 +51,7 @@ class ReacquireTests {
         assertThat(store.renew(request(1))).isInstanceOf(RenewAnswer.NotHeld.class);
         assertThat(store.acquire(request(4))).isInstanceOf(AcquireAnswer.Busy.class);
         assertThat(store.reacquire(request(2).ticket(), request(5)))
-                .as("another one waits")
+                .as("another instance is waiting")
                 .isNull();
         assertThat(store.renew(request(2))).isInstanceOf(RenewAnswer.Renewed.class);
     }

@@ -15,7 +15,10 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 
-/** The databases that the product supports, each started when a test needs it. {@link StoreSource} chooses those of this run. */
+/**
+ * The supported databases, each started when a test first needs it. {@link StoreSource} selects the databases for the
+ * current run.
+ */
 enum RealDatabase {
     H2 {
         @Override
@@ -48,7 +51,10 @@ enum RealDatabase {
 
     abstract DataSource create();
 
-    /** Connections to the database, which is made when first asked for, with our tables and one of sales. */
+    /**
+     * Returns a connection pool for the database, which is created on first use with the starter's tables and a sale
+     * table.
+     */
     DataSource dataSource() {
         if (pool == null) {
             DataSource database = create();
@@ -66,12 +72,12 @@ enum RealDatabase {
         return pool;
     }
 
-    /** Connections that nobody uses afterwards, for settings that others must not have. */
+    /** Returns a source of connections that are not reused, for session settings that must not affect other tests. */
     DataSource unpooled() {
         return ((HikariDataSource) dataSource()).getDataSource();
     }
 
-    /** The address with the user. Further options may follow, except on H2 each after an {@code &}. */
+    /** Returns the URL, including the user. Except on H2, further options can be appended with {@code &}. */
     String url() {
         return switch (this) {
             case H2 -> ((JdbcDataSource) unpooled()).getURL();
@@ -81,13 +87,13 @@ enum RealDatabase {
         };
     }
 
-    /** @param change of the script */
+    /** @param transformer modifies the script before it runs */
     static void run(DataSource dataSource, String script, UnaryOperator<String> change) {
         try {
             String sql = change.apply(new ClassPathResource(script).getContentAsString(StandardCharsets.UTF_8));
             ResourceDatabasePopulator populator =
                     new ResourceDatabasePopulator(new ByteArrayResource(sql.getBytes(StandardCharsets.UTF_8)));
-            // MariaDB reads what looks like a comment
+            // Preserve block comments, which MariaDB interprets
             populator.setBlockCommentStartDelimiter("/*-");
             populator.execute(dataSource);
         } catch (IOException e) {

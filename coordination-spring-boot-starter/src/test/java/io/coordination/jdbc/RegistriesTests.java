@@ -36,7 +36,7 @@ class RegistriesTests {
         return "%032x".formatted(number);
     }
 
-    /** On a table whose migration has allowed nulls and long texts. */
+    /** Creates a registry on a table whose migration allows nulls and long text. */
     private JdbcRegistry inDatabase(DataSource database) {
         RealDatabase.run(
                 database,

@@ -20,7 +20,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Tables from today's scripts serve the instances of each release, as after an update that is taken back. */
+/**
+ * Verifies that tables created by the current scripts work with every released version, as needed when an update is
+ * rolled back.
+ */
 class ReleasedTablesTests {
 
     private static final String SCRIPTS = "io/coordination/jdbc";
@@ -49,8 +52,7 @@ class ReleasedTablesTests {
         released.forEach((name, before) -> {
             Column now = today.get(name);
             if (now == null) {
-                broken.add("The column `" + name + "` of " + release
-                        + " is gone: stored data and running instances need it. Keep it in the script.");
+                broken.add("The column `" + name + "` of " + release + " has been removed, but stored data and running instances need it." + " Keep it in the script.");
             } else if (!now.type().equals(before.type()) || now.length() < before.length()) {
                 broken.add("The column `" + name + "` is " + now + " and no longer " + before + " as in " + release
                         + ". Keep its type and its length.");
@@ -71,7 +73,7 @@ class ReleasedTablesTests {
         assertThat(broken).withFailMessage(() -> String.join("\n", broken)).isEmpty();
     }
 
-    /** By {@code table.column}. */
+    /** Returns the columns, keyed by {@code table.column}. */
     private static Map<String, Column> columns(Path folder) throws IOException, SQLException {
         Map<String, Column> columns = new TreeMap<>();
         try (Connection h2 = DriverManager.getConnection("jdbc:h2:mem:");

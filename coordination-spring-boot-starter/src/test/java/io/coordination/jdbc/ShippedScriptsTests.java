@@ -18,7 +18,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The scripts of the features are the source of those for each database, and of the changelog. {@code -Dscripts=write} generates these. */
+/**
+ * The per-feature scripts are the source for the per-database scripts and the changelog. Run with
+ * {@code -Dscripts=write} to regenerate them.
+ */
 class ShippedScriptsTests {
 
     private static final String FOLDER = "io/coordination/jdbc";
@@ -49,7 +52,7 @@ class ShippedScriptsTests {
         Stream<Path> sources =
                 RELEASES.stream().flatMap(each -> each.addedScripts().stream()).map(TODAY::resolve);
         assertThat(files(TODAY))
-                .as("Each script of a feature must be listed in RELEASES")
+                .as("Each feature script must be listed in RELEASES")
                 .containsExactlyInAnyOrderElementsOf(
                         Stream.concat(sources, generated.keySet().stream()).toList());
         generated.forEach((file, text) -> assertThat(read(file))
@@ -118,7 +121,7 @@ class ShippedScriptsTests {
         return FOR_MYSQL.matcher(source).replaceAll(isMySql ? " $1" : "");
     }
 
-    /** With the logical path, a change set is the same one however the application spells the path of this file. */
+    /** The logical path keeps the identity of a change set independent of how the application refers to this file. */
     private static String changelog() {
         StringBuilder text = new StringBuilder("""
                 # Creates the tables of Coordination, with one change set for each release.

@@ -14,7 +14,7 @@ import javax.sql.DataSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 
-/** Stores in real databases, each with a table of its own and a clock that is a row. */
+/** Creates stores in real databases, each with its own table and with a clock that is read from a row. */
 final class StoppedClock {
 
     private static final AtomicInteger NUMBERS = new AtomicInteger();
@@ -39,7 +39,7 @@ final class StoppedClock {
                 store, linked[0], micros -> jdbc.update("update " + clock + " set micros = ?", micros));
     }
 
-    /** Connections on which statements use another expression for the present time. */
+    /** Returns a data source whose statements use a different expression for the current time. */
     static DataSource withTime(DataSource pool, String now) {
         String usual = Dialect.of(new JdbcTemplate(pool)).now();
         return new DelegatingDataSource(pool) {

@@ -33,7 +33,7 @@ import org.springframework.data.redis.connection.jedis.JedisConnectionFactory;
 import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** A lease store on a real server, with a table or a prefix of its own, and the receivers of the wake-ups that it has sent. */
+/** A lease store on a real server with its own table or prefix. It also records the wake-ups that the store sends. */
 final class StoreAtHand {
 
     enum Kind {
@@ -100,7 +100,7 @@ final class StoreAtHand {
 
     private static RedisConnectionFactory client(Kind kind) {
         if (!CLIENTS.containsKey(kind)) {
-            // By default Jedis gives up after two seconds
+            // The default Jedis timeout is only two seconds
             JedisClientConfiguration patient = JedisClientConfiguration.builder()
                     .connectTimeout(Duration.ofMinutes(1))
                     .readTimeout(Duration.ofMinutes(1))
@@ -119,7 +119,7 @@ final class StoreAtHand {
         return CLIENTS.get(kind);
     }
 
-    /** With a ticket that is later than all before. */
+    /** Creates a request whose ticket is later than all earlier ones. */
     static LeaseRequest request(Resource resource, String node) {
         ProcessId process = new ProcessId(node, 1);
         return new LeaseRequest(
@@ -134,12 +134,12 @@ final class StoreAtHand {
         return new LeaseRelease(request.resource(), request.ticket());
     }
 
-    /** Makes the server refuse each acquisition of a lock with the name seat. */
+    /** Makes the server reject every acquisition of the given lock, which must be named seat. */
     void spoil(Resource resource) {
         spoil.accept(resource);
     }
 
-    /** Writes what releases 0.1 and 0.2 write when they wait behind the next ticket. */
+    /** Writes the marker that versions 0.1 and 0.2 write when they wait behind the next ticket. */
     void waitAsAnEarlierRelease() {
         markUnlisted.run();
     }

@@ -13,15 +13,16 @@ import org.junit.jupiter.params.provider.ArgumentsSource;
 import org.junit.jupiter.params.support.ParameterDeclarations;
 
 /**
- * The stores of a parameterized test. {@code mvn verify} runs it on the embedded servers, which do not include MySQL. The system tests run it
- * again on the {@linkplain ServerProgram installed ones}, which do not include H2 and MariaDB.
+ * Supplies the stores for a parameterized test. {@code mvn verify} runs the test on the embedded servers, which do not
+ * include MySQL. The system tests run it again on the {@linkplain ServerProgram installed servers}, which do not
+ * include H2 and MariaDB.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @ArgumentsSource(StoreSource.Provider.class)
 @Tag("servers")
 public @interface StoreSource {
 
-    /** Each text is the name of a store. Further arguments may follow, each after a comma and a space. */
+    /** The store names. Each may be followed by further arguments, separated by a comma and a space. */
     String[] value() default {"H2", "POSTGRESQL", "MARIADB", "MYSQL"};
 
     final class Provider extends AnnotationBasedArgumentsProvider<StoreSource> {

@@ -43,12 +43,12 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Transactions that the managers of JPA and JTA begin. */
+/** Tests with transactions started by the JPA and JTA transaction managers. */
 @ParameterizedClass
 @EnumSource
 class TransactionManagersTests {
 
-    /** What begins transactions on a data source. */
+    /** The transaction managers under test. */
     enum Manager {
         JPA {
             @Override
@@ -131,7 +131,7 @@ class TransactionManagersTests {
                     shop.start("a", DurableInstances.once("shipping", message -> {
                         shop.ship(message.payload());
                         if (message.attempt() == 1) {
-                            throw new IllegalStateException("The carrier does not answer.");
+                            throw new IllegalStateException("The carrier is not responding.");
                         }
                     })),
                     orders);

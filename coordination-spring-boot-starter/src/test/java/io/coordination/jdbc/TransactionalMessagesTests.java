@@ -33,7 +33,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Messages that leave after the commit of the transaction in which they are published. */
+/** Tests for messages that are sent after the commit of the transaction that publishes them. */
 @Timeout(120)
 class TransactionalMessagesTests {
 
@@ -180,7 +180,7 @@ class TransactionalMessagesTests {
         assertThat(stage.join().sender()).isEqualTo(new ProcessId("box-a", 1));
     }
 
-    /** Completes when it is handled, if it may be. */
+    /** Publishes a message. The result waits for the message to be handled only if the handler has been released. */
     private CompletableFuture<MessageId> publish(String word) {
         Guarantee guarantee = mayHandle.getCount() == 0 ? Guarantee.HANDLED : Guarantee.ACCEPTED;
         return messages.publish(TOPIC, word, PublishOptions.defaults().withGuarantee(guarantee))

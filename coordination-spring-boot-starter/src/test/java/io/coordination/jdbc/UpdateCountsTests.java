@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 
-/** Settings with which a driver counts only the rows that have changed, or does not count the rows of a batch. */
+/** Tests with driver settings under which only changed rows are counted, or the rows of a batch are not counted. */
 @ParameterizedClass
 @StoreSource({
     "MARIADB, useAffectedRows=true",

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Faults before the body of an operation has returned. */
+/** Faults that occur before the body of an operation has returned. */
 abstract class BeginningCases extends Scenario {
 
     @ParameterizedTest

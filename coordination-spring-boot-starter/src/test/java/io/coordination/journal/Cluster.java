@@ -18,7 +18,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** A database with two instances, which all tests share. The owner begins the operations, and the survivor takes them over. */
+/**
+ * A database with two instances, shared by all tests. The owner starts the operations, and the survivor takes them
+ * over.
+ */
 final class Cluster {
 
     private static final Map<Database, Cluster> RUNNING = new EnumMap<>(Database.class);
@@ -29,7 +32,7 @@ final class Cluster {
     final Instance survivor;
     final Instance owner;
 
-    /** Reaches the database without a wire. */
+    /** Accesses the database directly, not through a {@link Wire}. */
     final JdbcTemplate jdbc;
 
     private final HikariDataSource pool = new HikariDataSource();
@@ -40,7 +43,7 @@ final class Cluster {
         try {
             port = database.start();
         } catch (SQLException e) {
-            throw new IllegalStateException(database + " does not start.", e);
+            throw new IllegalStateException(database + " failed to start.", e);
         }
         pool.setJdbcUrl(database.url(port));
         pool.setMaximumPoolSize(2);
@@ -73,12 +76,12 @@ final class Cluster {
                 .until(condition);
     }
 
-    /** The caller closes it. */
+    /** Starts an instance, which the caller must close. */
     Instance start(String node, Consumer<GenericApplicationContext> beans, String... settings) {
         return new Instance(node, this, beans, settings);
     }
 
-    /** A further shared instance. It has one slot, as by default, and scans only when a test asks for it. */
+    /** Returns a third shared instance. It has the default of one slot, and scans only when a test requests it. */
     Instance third() {
         if (third == null) {
             third = start("third", beans -> {}, "--coordination.operations.concurrency=1");
@@ -91,7 +94,7 @@ final class Cluster {
         return third == null ? List.of(survivor, owner) : List.of(survivor, owner, third);
     }
 
-    /** Waits for a condition, and lets the instances that take over poll meanwhile. */
+    /** Waits for a condition while making the instances that take over poll for work. */
     void pollUntil(Callable<Boolean> condition) {
         await(() -> {
             if (condition.call()) {
@@ -102,7 +105,7 @@ final class Cluster {
         });
     }
 
-    /** Waits until no operation runs, and the journal has no open one. */
+    /** Waits until no operation is running and the journal has no open operation. */
     void awaitAllClosed() {
         pollUntil(this::isAllClosed);
     }
@@ -122,24 +125,24 @@ final class Cluster {
         return Objects.requireNonNull(jdbc.queryForObject("select count(*) from " + from, Integer.class, values));
     }
 
-    /** Ends the pause before the next try of each stuck operation. */
+    /** Ends the backoff before the next attempt of each stuck operation. */
     void endBackoffs() {
         update("state <> 'CLOSED'");
     }
 
-    /** Ends the retention of each closed operation. */
+    /** Ends the retention period of each closed operation. */
     void endRetention() {
         update("state = 'CLOSED'");
     }
 
-    /** By ids, as the journal does. MariaDB would lock the gaps between rows otherwise. */
+    /** Updates by id, as the journal does, because MariaDB would otherwise take gap locks. */
     private void update(String condition) {
         jdbc.queryForList("select id from coordination_operation where due_at > 0 and " + condition, String.class)
                 .forEach(id ->
                         jdbc.update("update coordination_operation set due_at = 0 where id = ? and " + condition, id));
     }
 
-    /** Ends all faults, and checks that the instances then leave nothing behind. */
+    /** Clears all faults, and checks that the instances then clean up completely. */
     void reset(Collection<CompletableFuture<?>> calls) {
         script.end();
         try {
@@ -157,7 +160,7 @@ final class Cluster {
             await(() ->
                     count("coordination_operation_end where id not in (select id from coordination_operation)") == 0);
         } finally {
-            // So that one failure does not fail the following tests
+            // Keep one failure from affecting the following tests
             Stream.of("", "_end", "_lock").forEach(table -> jdbc.update("delete from coordination_operation" + table));
             script.forget();
         }

@@ -9,7 +9,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import org.h2.tools.Server;
 
-/** Database servers that instances reach over TCP. Each ends with the JVM. */
+/** Database servers that the instances access over TCP. Each stops when the JVM exits. */
 enum Database {
     POSTGRESQL("jdbc:postgresql://localhost:%d/postgres?user=postgres") {
         @Override
@@ -47,7 +47,7 @@ enum Database {
         this.url = url;
     }
 
-    /** Returns the port. */
+    /** Starts the server and returns its port. */
     abstract int start() throws SQLException;
 
     String url(int port) {

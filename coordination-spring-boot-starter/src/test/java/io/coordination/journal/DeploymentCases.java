@@ -9,12 +9,15 @@ import io.coordination.journal.Shop.Order;
 import io.coordination.journal.Shop.Receipt;
 import org.junit.jupiter.api.Test;
 
-/** Instances of different versions. Each test registers its own operation from code, differently on each instance. */
+/**
+ * Instances of different application versions. Each test registers its own operation programmatically, with a different
+ * definition on each instance.
+ */
 abstract class DeploymentCases extends Scenario {
 
     private final String name = "old-" + order.id();
 
-    /** The order of another version. */
+    /** The order type of another application version. */
     record NumberedOrder(long id) {}
 
     private <A> DurableOperationBuilder<A, Receipt> define(Instance instance, String as, Class<A> argumentType) {

@@ -4,7 +4,10 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 
-/** Durable operations under faults. The cases are nested in one class, so that they share their applications and close them at the end. */
+/**
+ * Tests for durable operations under faults. The cases are nested in one class, so that they share their applications,
+ * which are closed at the end.
+ */
 @Tag("servers")
 class DurableOperationsTests {
 

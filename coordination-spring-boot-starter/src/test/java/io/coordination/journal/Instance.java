@@ -23,8 +23,9 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * An application with a {@link Shop}, whose connections lead through a wire. Its lease outlasts a pause of the JVM. So that tests need not wait for it,
- * {@link #pause} and {@link #kill} also let a minute pass: on the instance's clock, and for its leases in the database.
+ * An application with a {@link Shop}, whose database connections go through a {@link Wire}. Its lease is long enough to
+ * survive a JVM pause. So that tests need not wait for it to expire, {@link #pause} and {@link #kill} also advance time
+ * by a minute, both on the instance's clock and for its leases in the database.
  */
 final class Instance implements AutoCloseable {
 
@@ -84,7 +85,7 @@ final class Instance implements AutoCloseable {
 
     private void addBeans(GenericApplicationContext starting) {
         TimeSource real = new SystemTimeSource();
-        // Only the wall clock moves, as on a machine that was suspended
+        // Only the wall clock jumps, as on a machine that was suspended
         starting.registerBean(
                 TimeSource.class, () -> () -> new Moment(real.nanos(), real.micros() + microsAhead.get()));
         starting.registerBean(Script.class, () -> cluster.script);
@@ -121,12 +122,15 @@ final class Instance implements AutoCloseable {
         return context.getBean(type);
     }
 
-    /** A new template, whose settings may be changed. */
+    /** Returns a new template, whose settings may be changed. */
     TransactionTemplate transaction() {
         return new TransactionTemplate(bean(PlatformTransactionManager.class));
     }
 
-    /** Without scans, it undoes an operation of others only for a caller that needs its lock or id. */
+    /**
+     * Stops scanning. The instance then rolls back another instance's operation only for a caller that needs its lock
+     * or id.
+     */
     void stopScans() {
         isScanning = false;
     }
@@ -135,28 +139,37 @@ final class Instance implements AutoCloseable {
         isScanning = true;
     }
 
-    /** Does not wait for the next poll. */
+    /** Starts recovery immediately instead of waiting for the next poll. */
     void pollNow() {
         if (isScanning) {
             durable.startRecovery();
         }
     }
 
-    /** Its connections and transactions stay open. The test must hold its threads. */
+    /**
+     * Simulates a pause, during which connections and transactions stay open. The test must block the instance's
+     * threads.
+     */
     void pause() {
         wire.silence(true, true);
         passAMinute();
     }
 
-    /** As {@link #pause}, but by its own clock the lease lasts. Only the unique key of the verdict stops it then. */
+    /**
+     * Like {@link #pause}, but the lease is still valid according to the instance's own clock. Only the unique key of
+     * the verdict then stops the instance.
+     */
     void pauseUnnoticed() {
         wire.silence(true, true);
         endLeasesInDatabase();
-        // This renewal arrives when it resumes
+        // This renewal reaches the database when the instance resumes
         durable.startRecovery();
     }
 
-    /** The database rolls its transactions back. The test must hold its threads. */
+    /**
+     * Simulates a kill, after which the database rolls back the instance's transactions. The test must block the
+     * instance's threads.
+     */
     void kill() {
         disconnect();
         passAMinute();
@@ -188,7 +201,7 @@ final class Instance implements AutoCloseable {
         if (wasKilled) {
             wasKilled = false;
             bean(HikariDataSource.class).getHikariPoolMXBean().softEvictConnections();
-            // The starter tests its own connections only after they were idle for a while
+            // The starter validates its own connections only after they have been idle for a while
             awaitRenewals(3);
         }
     }
