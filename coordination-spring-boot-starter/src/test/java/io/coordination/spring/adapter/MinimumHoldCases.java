@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Minimum holds in a real store with a stopped clock. Their holder is cut off without a shutdown. */
+/** Tests minimum holds on a real store with a stopped clock. The holder is disconnected without shutting down. */
 @Timeout(120)
 public abstract class MinimumHoldCases {
 
@@ -47,10 +47,10 @@ public abstract class MinimumHoldCases {
 
     protected abstract StoreUnderTest newStore();
 
-    /** Runs the command of the manual for the lock {@code newsletter} of the node {@code box-a}. */
+    /** Runs the command from the manual that ends the hold of node id {@code box-a} on the lock {@code newsletter}. */
     protected abstract void endHoldOfNewsletter();
 
-    /** Checks that the store's removal of old locks spares {@code newsletter}, which is held for a year. */
+    /** Verifies that the store's cleanup of old locks keeps {@code newsletter}, which is held for a year. */
     protected abstract void assertNewsletterIsNotRemoved(Moment now) throws Exception;
 
     @BeforeEach

@@ -40,7 +40,7 @@ class ShedLockTests {
             new LockManagerBuilder().timeSource(time).scheduler(time).build();
     private final CoordinationLockProvider provider = new CoordinationLockProvider(locks);
 
-    /** An application that was written for ShedLock. */
+    /** An application written for ShedLock. */
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration
     @EnableSchedulerLock(defaultLockAtMostFor = "1m")

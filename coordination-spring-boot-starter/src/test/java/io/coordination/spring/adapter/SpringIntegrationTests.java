@@ -56,7 +56,7 @@ class SpringIntegrationTests {
     private final CoordinationLockRegistry registry = new CoordinationLockRegistry(locks, "orders");
     private final Lock lock = registry.obtain("7");
 
-    /** An application that was written for Spring Integration. */
+    /** An application written for Spring Integration. */
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration
     @EnableIntegration

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.integration.support.locks.DistributedLock;
 import org.springframework.scheduling.concurrent.SimpleAsyncTaskScheduler;
 
-/** Locks that are taken with a time to live, which Spring Integration has since version 7. */
+/** Tests locks acquired with a time to live, which Spring Integration supports since version 7. */
 @SuppressWarnings("LockNotBeforeTry") // Locks are left to expire on purpose
 class TimeToLiveTests {
     private final VirtualTime time = new VirtualTime();

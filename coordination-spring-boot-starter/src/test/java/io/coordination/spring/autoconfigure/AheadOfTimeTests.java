@@ -40,7 +40,10 @@ import org.springframework.context.aot.ApplicationContextAotGenerator;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.javapoet.ClassName;
 
-/** An application that is processed ahead of time: it runs from what that generates, and a native image is told what it needs. */
+/**
+ * Verifies that an AOT-processed application runs from the generated code, and that the hints for a native image are
+ * registered.
+ */
 class AheadOfTimeTests {
 
     private static final ReflectionHintsPredicates REFLECTION = RuntimeHintsPredicates.reflection();
@@ -115,7 +118,8 @@ class AheadOfTimeTests {
             for (Path file : files.toList()) {
                 lookUp.matcher(Files.readString(file)).results().forEach(found -> names.add(found.group(1)));
             }
-            // Without those for the beans of this application, which another one may not have
+            // Use only the starter's own hints, not those derived from this application's beans, which other
+            // applications may lack
             RuntimeHints own = new RuntimeHints();
             new StarterHints().registerHints(own, getClass().getClassLoader());
             assertThat(names)
@@ -133,7 +137,7 @@ class AheadOfTimeTests {
                 .accepts(hints);
     }
 
-    /** The application as it is when all its beans are known and none was made. */
+    /** Returns the application context after its bean definitions are loaded but before any bean is created. */
     private static GenericApplicationContext unstarted() {
         SpringApplicationRunListener stop = new SpringApplicationRunListener() {
             @Override

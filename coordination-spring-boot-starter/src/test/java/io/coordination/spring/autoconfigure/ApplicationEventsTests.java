@@ -61,7 +61,7 @@ class ApplicationEventsTests {
         for (int number = 0; number < most + 3; number++) {
             events.deadLetter(letter(100 + number));
         }
-        assertThat(output.toString().split("are so slow that", -1)).hasSize(2);
+        assertThat(output.toString().split("Event listeners are too slow", -1)).hasSize(2);
 
         tasks.forEach(Runnable::run);
         assertThat(heard).hasSize(most);

@@ -26,7 +26,10 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Instances whose request threads are all blocked go on voting and renewing: links have a port and threads of their own. */
+/**
+ * Verifies that instances keep voting and renewing while all their request threads are blocked, because links have
+ * their own port and threads.
+ */
 class BlockedRequestsTests {
 
     private static final int REQUESTS = 50;
@@ -73,7 +76,7 @@ class BlockedRequestsTests {
                     }
                 }
                 held.ensureHeld();
-                // Only a renewal makes the remaining time longer
+                // Only a renewal increases the remaining time
             } while (held.remaining().compareTo(before) <= 0);
             assertThat(held.state()).isEqualTo(LeaseState.HELD);
         }

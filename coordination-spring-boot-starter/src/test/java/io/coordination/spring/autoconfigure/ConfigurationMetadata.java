@@ -11,19 +11,19 @@ import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What Spring Boot's annotation processor has written about the properties, from their Javadoc. */
+/** The property metadata that Spring Boot's annotation processor generated from the Javadoc. */
 final class ConfigurationMetadata {
 
     private static final Pattern MAP = Pattern.compile("java\\.util\\.Map<java\\.lang\\.String,(.+)>");
 
     private final JsonNode main = read(file("META-INF/spring-configuration-metadata.json"));
 
-    /** By name. What stands under names that the user chooses is one property, the map. */
+    /** Returns the properties by name. A map with user-defined keys counts as a single property. */
     Map<String, JsonNode> properties() {
         return byName(main);
     }
 
-    /** By name, with {@code <name>} for a name that the user chooses. */
+    /** Returns the properties by name, with maps expanded and {@code <name>} in place of each user-defined key. */
     Map<String, JsonNode> propertiesWithThoseUnderNames() {
         Map<String, JsonNode> all = new TreeMap<>();
         properties().forEach((name, property) -> {
@@ -37,7 +37,10 @@ final class ConfigurationMetadata {
         return all;
     }
 
-    /** What there is to set for each name in a map; nothing if the property is not a map, or one of plain values. */
+    /**
+     * Returns the properties of each entry of a map. The result is empty if the property is not a map or its values are
+     * scalars.
+     */
     Map<String, JsonNode> propertiesUnderNamesOf(JsonNode property) {
         Matcher map = MAP.matcher(property.path("type").asString(""));
         if (!map.matches()) {
@@ -61,7 +64,7 @@ final class ConfigurationMetadata {
         return byName;
     }
 
-    /** Several jars have files of these names; those beside our classes are meant. */
+    /** Resolves the path against the starter's classes, because several jars contain files with these names. */
     private static Path file(String path) {
         try {
             return Path.of(CoordinationProperties.class

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What an IDE shows while somebody writes the configuration. */
+/** Tests the metadata that an IDE shows when the configuration is edited. */
 class ConfigurationMetadataTests {
 
     private static final List<String> WITHOUT_DEFAULT = List.of(

@@ -362,7 +362,8 @@ class CoordinationAutoConfigurationTests {
 
     @Test
     void noThreadOutlivesTheContextEvenIfALeaseIsNeverReleased() {
-        // Contexts that were closed before may still start threads. Those of this context inherit the group.
+        // Previously closed contexts may still start threads. The threads of this context are identified by the group
+        // that they inherit.
         ThreadGroup group = new ThreadGroup("application");
         Runnable application = () -> context.withConfiguration(AutoConfigurations.of(LifecycleAutoConfiguration.class))
                 .withPropertyValues("spring.lifecycle.timeout-per-shutdown-phase=20ms", "coordination.locks.lease=1s")
@@ -377,7 +378,7 @@ class CoordinationAutoConfigurationTests {
         await().untilAsserted(() -> assertThat(coordinationThreads(group)).isEmpty());
     }
 
-    /** A timer of the JDK starts the threads of the shutdown, so these are in another group. */
+    /** Shutdown threads are started by a JDK timer and belong to another group, so they are matched by name. */
     private static List<Thread> coordinationThreads(ThreadGroup group) {
         return Thread.getAllStackTraces().keySet().stream()
                 .filter(thread -> thread.getName().startsWith("coordination"))

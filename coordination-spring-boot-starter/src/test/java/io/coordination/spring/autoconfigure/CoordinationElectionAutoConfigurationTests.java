@@ -135,7 +135,7 @@ class CoordinationElectionAutoConfigurationTests {
         await().until(() -> keepAlive().equals(before));
     }
 
-    /** Java ends when only daemons are left. */
+    /** Returns the starter's non-daemon threads. The JVM exits when only daemon threads remain. */
     private static Set<Thread> keepAlive() {
         return Thread.getAllStackTraces().keySet().stream()
                 .filter(thread -> thread.getName().startsWith("coordination-") && !thread.isDaemon())
@@ -217,7 +217,7 @@ class CoordinationElectionAutoConfigurationTests {
         try {
             end.await();
         } catch (InterruptedException e) {
-            throw new AssertionError("Nobody interrupts listeners.", e);
+            throw new AssertionError("Listeners must not be interrupted.", e);
         }
     }
 
@@ -226,9 +226,9 @@ class CoordinationElectionAutoConfigurationTests {
         context.withBean(Wrong.class)
                 .run(started -> assertThat(started)
                         .getFailure()
-                        .hasMessageContaining("no group \"expirry\", but to [expiry]")
+                        .hasMessageContaining("a group named \"expirry\"; its groups are [expiry]")
                         .hasMessageContaining(
-                                "@LeaderOnly: it returns CompletionStage, and goes on after it has returned")
+                                "@LeaderOnly: it returns CompletionStage and keeps running after it" + " has returned")
                         .hasMessageContaining("a skipped call has no value for its return type, which is int")
                         .hasMessageContaining("a final method cannot be intercepted"));
     }
@@ -251,9 +251,9 @@ class CoordinationElectionAutoConfigurationTests {
                 .run(started -> assertThat(started)
                         .getFailure()
                         .rootCause()
-                        .hasMessageContaining("priority is from -1000 to 1000")
-                        .hasMessageContaining("lease is from PT0.5S")
-                        .hasMessageContaining("window is from PT0.01S"));
+                        .hasMessageContaining("priority must be from -1000 to 1000")
+                        .hasMessageContaining("lease must be from PT0.5S")
+                        .hasMessageContaining("window must be from PT0.01S"));
     }
 
     static class Wrong {

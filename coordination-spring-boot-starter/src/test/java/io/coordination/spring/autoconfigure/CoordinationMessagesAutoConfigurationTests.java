@@ -165,7 +165,7 @@ class CoordinationMessagesAutoConfigurationTests {
                 .run(started -> assertThat(started).hasSingleBean(JsonPayloadCodec.class));
     }
 
-    /** The application's mapper of Jackson 2 writes kebab case, and that of Jackson 3 snake case. */
+    /** The application's Jackson 2 mapper writes kebab case, and its Jackson 3 mapper writes snake case. */
     private static void assertPropertyIsNamed(String name, ApplicationContextRunner application) {
         application
                 .withBean(
@@ -211,7 +211,7 @@ class CoordinationMessagesAutoConfigurationTests {
                     order.add("synchronizer");
                     return synchronizer;
                 })
-                // Else it is made with all other beans
+                // Otherwise the synchronizer would be created eagerly with all other beans
                 .withInitializer(
                         app -> app.addBeanFactoryPostProcessor(new LazyInitializationBeanFactoryPostProcessor()))
                 .run(started -> {
@@ -220,7 +220,7 @@ class CoordinationMessagesAutoConfigurationTests {
                 });
     }
 
-    /** Says when it begins to listen; nobody comes. */
+    /** A transport that reports when it starts listening and never receives a connection. */
     private record Listening(Runnable begins) implements Transport {
 
         @Override
@@ -230,7 +230,7 @@ class CoordinationMessagesAutoConfigurationTests {
 
         @Override
         public void dial(URI address, Pipe.Listener listener) {
-            listener.closed("nobody is there");
+            listener.closed("connection refused");
         }
 
         @Override

@@ -76,7 +76,8 @@ class CoordinationOperationsAutoConfigurationTests {
 
     @Test
     void anApplicationThatUsesNoOperationsHasNoThreadOfThem() {
-        // Contexts that were closed before may still start threads. Those of this context inherit the group.
+        // Previously closed contexts may still start threads. The threads of this context are identified by the group
+        // that they inherit.
         ThreadGroup group = new ThreadGroup("application");
         Runnable application = () -> context.run(started -> {
             assertThat(started).hasSingleBean(AtomicOperationExecutor.class);
@@ -207,13 +208,13 @@ class CoordinationOperationsAutoConfigurationTests {
                             })
                             .withOptions(options -> options.withRollbackAttempts(1))
                             .withRollback(rollback -> {
-                                throw new IllegalStateException("no way back");
+                                throw new IllegalStateException("rollback failed");
                             });
                     assertThatThrownBy(() -> started.getBean(AtomicOperationExecutor.class)
                                     .execute(failing))
                             .hasMessage("no truck");
                     assertThat(event.get(30, TimeUnit.SECONDS).rollback().failure())
-                            .hasMessageContaining("no way back");
+                            .hasMessageContaining("rollback failed");
                 });
     }
 
@@ -248,7 +249,7 @@ class CoordinationOperationsAutoConfigurationTests {
                             .rolledBack(new RollbackReport(
                                     "1", "ship", 1, Duration.ZERO, false, new IllegalStateException()));
                     told.join();
-                    await().untilAsserted(() -> assertThat(output).contains("A listener failed at RollbackFailed"));
+                    await().untilAsserted(() -> assertThat(output).contains("A listener failed to handle RollbackFailed"));
                 });
     }
 
@@ -296,7 +297,7 @@ class CoordinationOperationsAutoConfigurationTests {
                         "spring.lifecycle.timeout-per-shutdown-phase=10s")
                 .run(started -> assertThat(output)
                         .contains("WARN")
-                        .contains("Operations may go on for PT11S")
+                        .contains("Operations may keep running for PT11S")
                         .contains("spring.lifecycle.timeout-per-shutdown-phase"));
     }
 
