@@ -56,18 +56,18 @@ class CoordinationPropertiesTests {
 
         assertThat(output)
                 .contains("APPLICATION FAILED TO START")
-                .contains("coordination.node-id", "not blank")
-                .contains("coordination.locks.lease", "\"PT-1S\"", "lease is longer than zero")
-                .contains("coordination.locks.wait-at-most", "waitAtMost is not negative")
+                .contains("coordination.node-id", "must not be blank")
+                .contains("coordination.locks.lease", "\"PT-1S\"", "lease must be positive")
+                .contains("coordination.locks.wait-at-most", "waitAtMost must not be negative")
                 .contains("coordination.locks.retry-interval")
-                .contains("coordination.locks.max-retries", "maxRetries is not negative")
+                .contains("coordination.locks.max-retries", "maxRetries must not be negative")
                 .contains("coordination.locks.maximum-hold", "at most 365 days")
-                .contains("coordination.locks.maximum-waiting", "coordination.locks.maximum-resources", "At least 1")
+                .contains("coordination.locks.maximum-waiting", "coordination.locks.maximum-resources", "The value must be at least 1")
                 .contains("coordination.locks.names[seat].lease")
                 .contains("coordination.locks.names[ ]", "at least one visible character")
-                .contains("coordination.jdbc.fence-table", "a fence table begins with a letter")
-                .contains("coordination.jdbc.inbox-table", "an inbox table begins with a letter")
-                .contains("coordination.jdbc.data-source", "leave the property out");
+                .contains("coordination.jdbc.fence-table", "a fence table must begin with a letter")
+                .contains("coordination.jdbc.inbox-table", "an inbox table must begin with a letter")
+                .contains("coordination.jdbc.data-source", "remove the property");
     }
 
     @Test
@@ -79,8 +79,8 @@ class CoordinationPropertiesTests {
 
     @ParameterizedTest
     @CsvSource({
-        "coordination.locks.lease,10,'Write 10s, or 10ms if that is meant'",
-        "coordination.locks.names.seat.lease,10,'Write 10s, or 10ms if that is meant'",
+        "coordination.locks.lease,10,'Write 10s, or 10ms if you mean milliseconds'",
+        "coordination.locks.names.seat.lease,10,'Write 10s, or 10ms if you mean milliseconds'",
         "coordination.peers.secret,${NOT_SET_ANYWHERE},'not set on this instance'",
         "coordination.locks.names.order:ship.lease,3s,'coordination.locks.names.\"[order:ship]\".lease.'",
         "coordination.locks.names.order/ship.lease,3s,'coordination.locks.names.\"[order/ship]\".lease.'",
@@ -88,9 +88,9 @@ class CoordinationPropertiesTests {
         "coordination.locks.names.Größe.lease,3s,'coordination.locks.names.\"[Größe]\".lease.'",
         "coordination.locks.names.my.order:ship.lease,3s,'coordination.locks.names.\"[my.order:ship]\".lease.'",
         "coordination.messages.topics.order:paid.attempts,3,'coordination.messages.topics.\"[order:paid]\".attempts.'",
-        "coordination.store,pears,'Its value is one of local, peers, jdbc, redis.'",
+        "coordination.store,pears,'The value must be one of local, peers, jdbc, redis.'",
         "coordination.locks.lease,soon,'is not a duration. Write it as 30s'",
-        "coordination.peers.previous-members[1],box-b,'gives all of them, beginning with [0]'",
+        "coordination.peers.previous-members[1],box-b,'must come from one property source, starting at" + " [0]'",
         "coordination.locks.leaze,3s,'Did you mean coordination.locks.lease?'",
         "coordination.lokcs.lease,3s,'Did you mean coordination.locks.lease?'",
         "coordination.lease,3s,'Did you mean coordination.locks.lease?'",
@@ -117,13 +117,13 @@ class CoordinationPropertiesTests {
                 "--coordination.peers.cluster=${NOT_SET_ANYWHERE}");
 
         assertThat(output)
-                .contains("coordination.locks.retry-interval: It has no unit. Write 5s")
-                .contains("coordination.locks.on-lost: Its value is one of report, interrupt.")
+                .contains("coordination.locks.retry-interval: The duration must have a unit. Write 5s")
+                .contains("coordination.locks.on-lost: The value must be one of report, interrupt.")
                 .contains("coordination.locks.leaze: There is no such property")
                 .contains("coordination.locks.names.\"[my.seat]\".lease.")
-                .contains("coordination.peers.cluster: It refers to a variable")
-                .contains("coordination.locks.wait-at-most", "waitAtMost is not negative")
-                .contains("coordination.jdbc.inbox-table", "an inbox table begins with a letter");
+                .contains("coordination.peers.cluster: The value refers to a variable")
+                .contains("coordination.locks.wait-at-most", "waitAtMost must not be negative")
+                .contains("coordination.jdbc.inbox-table", "an inbox table must begin with a letter");
         assertThat(output.getOut().lines().filter(line -> line.contains("my.seat")))
                 .hasSize(1);
     }
@@ -137,7 +137,7 @@ class CoordinationPropertiesTests {
                 .run(started -> assertThat(started).hasNotFailed());
 
         assertThat(output)
-                .containsOnlyOnce("is not read")
+                .containsOnlyOnce("is ignored because there is no such property")
                 .contains("\"coordination.locks.leese\"", "Did you mean coordination.locks.lease?");
     }
 

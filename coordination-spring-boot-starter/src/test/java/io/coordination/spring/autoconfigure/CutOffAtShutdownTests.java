@@ -19,7 +19,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 
-/** An instance closes just after its link to another one has broken. */
+/** Tests an instance that shuts down just after losing its link to another instance. */
 @Timeout(60)
 class CutOffAtShutdownTests {
 

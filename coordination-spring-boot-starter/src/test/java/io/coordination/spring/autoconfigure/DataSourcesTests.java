@@ -31,7 +31,7 @@ import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** An application with a database for its data, and one for its locks. */
+/** Tests an application with one database for its data and another for its locks. */
 class DataSourcesTests {
 
     private static final String SETTINGS = ";DB_CLOSE_DELAY=-1";

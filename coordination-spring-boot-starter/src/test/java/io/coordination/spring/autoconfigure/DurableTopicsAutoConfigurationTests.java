@@ -55,7 +55,7 @@ import org.springframework.jdbc.datasource.AbstractDataSource;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 
-/** Listeners of durable topics in an application. */
+/** Tests listeners of durable topics in an application. */
 @Timeout(120)
 @ExtendWith(OutputCaptureExtension.class)
 class DurableTopicsAutoConfigurationTests {
@@ -90,7 +90,7 @@ class DurableTopicsAutoConfigurationTests {
 
         final List<Order> shipped = new CopyOnWriteArrayList<>();
 
-        /** The first orders get on only if they run at once. */
+        /** The first orders can proceed only if they are handled concurrently. */
         private final CountDownLatch together = new CountDownLatch(4);
 
         @CausalListener(topic = "sales", oncePerApplication = true, key = "#order.id")

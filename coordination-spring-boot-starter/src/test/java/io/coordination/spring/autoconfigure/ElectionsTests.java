@@ -28,7 +28,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.EventListener;
 
-/** Several instances in one JVM of which one leads, over real WebSockets. */
+/** Tests leader election among several instances in one JVM, over real WebSockets. */
 @Timeout(300)
 class ElectionsTests {
 
@@ -49,10 +49,10 @@ class ElectionsTests {
         return instances.instance(node).getBean(Work.class);
     }
 
-    /** Until one leads, and all that run know it. */
+    /** Waits until all running instances agree on a leader. */
     private Leader awaitLeader() {
         List<GroupStatus> all = new ArrayList<>();
-        await("all know one leader").atMost(Duration.ofSeconds(60)).until(() -> {
+        await("all instances agree on a leader").atMost(Duration.ofSeconds(60)).until(() -> {
             all.clear();
             instances
                     .all()
@@ -66,7 +66,7 @@ class ElectionsTests {
 
     @Test
     void theHighestPriorityLeadsAndItsWorkRunsThereAlone() throws Exception {
-        // An election ends when all have answered, or after the window without those that are late
+        // An election ends when all instances have responded, or after the window without the late instances
         String window = GROUP + "window=5s";
         instances.start("box-a", GROUP + "priority=1", window);
         instances.start("box-b", GROUP + "priority=7", window);
@@ -116,7 +116,7 @@ class ElectionsTests {
 
     /** Until another process leads. */
     private Leader awaitLeaderAfter(Leader before) {
-        await("another one")
+        await("a new leader")
                 .atMost(Duration.ofSeconds(60))
                 .until(() -> !awaitLeader().process().equals(before.process()));
         return awaitLeader();
@@ -142,7 +142,7 @@ class ElectionsTests {
             this.locks = locks;
         }
 
-        /** Fields of a proxy are empty. */
+        /** Accessed through a method, because the fields of a proxy are null. */
         List<String> terms() {
             return terms;
         }

@@ -31,7 +31,7 @@ import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import redis.embedded.RedisServer;
 
-/** The application starts before the database or the Redis that keeps its locks. */
+/** Tests an application that starts before the database or Redis that stores its locks. */
 @ExtendWith(OutputCaptureExtension.class)
 class EnginesThatAreAwayTests {
 
@@ -59,7 +59,7 @@ class EnginesThatAreAwayTests {
                             .start();
                     return server::stop;
                 });
-        assertThat(output).contains("The database does not answer, and no lock is granted until it does");
+        assertThat(output).contains("The database does not respond, and no lock is granted until it does");
     }
 
     @Test
@@ -70,7 +70,7 @@ class EnginesThatAreAwayTests {
                 () -> () -> {});
     }
 
-    /** It refuses the first connection, which is to create the table. */
+    /** Refuses the first connection, which would have created the table. */
     private static final class DatabaseThatComes extends DelegatingDataSource {
 
         private final AtomicBoolean isThere = new AtomicBoolean();
@@ -82,7 +82,7 @@ class EnginesThatAreAwayTests {
         @Override
         public Connection getConnection() throws SQLException {
             if (!isThere.getAndSet(true)) {
-                throw new SQLTransientConnectionException("It does not answer yet");
+                throw new SQLTransientConnectionException("The database is not available yet");
             }
             return super.getConnection();
         }
@@ -98,7 +98,7 @@ class EnginesThatAreAwayTests {
                     server.start();
                     return server::stop;
                 });
-        assertThat(output).contains("Redis does not answer, and no lock is granted until it does");
+        assertThat(output).contains("Redis is not responding, and no locks can be granted until it does");
     }
 
     private static void worksLater(ApplicationContextRunner application, Callable<AutoCloseable> start)

@@ -132,10 +132,10 @@ class EnvironmentVariablesTests {
                 LOCKS + "SEAT_MAP_PERMITS=0");
 
         assertThat(refusal(application))
-                .contains(LOCKS + "ORDER_SHIP_LEASE fits several names: [order-ship, order.ship]")
+                .contains(LOCKS + "ORDER_SHIP_LEASE matches several names: [order-ship, order.ship]")
                 .contains(LOCKS + "SEND_INVOICES_LEASE_TIME must end with a name and one of LEASE, WAIT_AT_MOST, ")
                 .contains(LOCKS + "LEASE must end with a name")
-                .contains(LOCKS + "SEAT_MAP_LEASE has another value than " + LOCKS + "SEATMAP_LEASE")
+                .contains(LOCKS + "SEAT_MAP_LEASE conflicts with the value of " + LOCKS + "SEATMAP_LEASE")
                 .contains("\"soon\" is not a duration", LOCKS + "SEAT_MAP_WAIT_AT_MOST")
                 .contains("locks.names[seatmap].permits");
     }
@@ -147,7 +147,7 @@ class EnvironmentVariablesTests {
         var named = application("{lock: send-invoices, coordination.locks.names.sendInvoices: }", variable);
 
         assertThat(refusal(ambiguous.withBean(Invoices.class).withBean(Reminders.class)))
-                .contains(LOCKS + "SEND_INVOICES_LEASE fits several names: [send-invoices, sendInvoices]");
+                .contains(LOCKS + "SEND_INVOICES_LEASE matches several names: [send-invoices, sendInvoices]");
         withStore(named).withBean(Invoices.class).withBean(Reminders.class).run(started -> {
             started.getBean(Invoices.class).send();
             started.getBean(Reminders.class).send();
@@ -209,7 +209,7 @@ class EnvironmentVariablesTests {
                         .members())
                 .containsOnlyKeys("10.0.1.11", "10.0.11.1", "box.c");
         assertThat(refusal(application("coordination.node-id: box-c", variables)))
-                .contains("\"box-c\" is not a key", "An environment variable cannot spell this node id");
+                .contains("\"box-c\" is not a key", "This node id cannot be expressed in the name of an environment variable");
     }
 
     @Test
@@ -244,7 +244,7 @@ class EnvironmentVariablesTests {
         }
 
         assertThat(bound(application("", variables.toArray(String[]::new)))).isEqualTo(bound(application("")));
-        assertThat(output).doesNotContain("is not read");
+        assertThat(output).doesNotContain("is ignored because there is no such property");
     }
 
     @Test
@@ -282,7 +282,7 @@ class EnvironmentVariablesTests {
         public void send() {}
     }
 
-    /** Notes the lease that each lock name asks for. */
+    /** Records the lease requested for each lock name. */
     private static final class RecordingStore implements LeaseStore {
         final Map<String, Duration> leases = new ConcurrentHashMap<>();
         private final LeaseStore real = new LocalLeaseStore(new SystemTimeSource());

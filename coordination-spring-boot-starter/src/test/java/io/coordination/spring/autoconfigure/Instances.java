@@ -17,14 +17,14 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** Instances of one application in this JVM, with three voters that listen at free ports. */
+/** Instances of one application in this JVM, with three voters that listen on free ports. */
 final class Instances implements AutoCloseable {
 
     static final List<String> VOTERS = List.of("box-a", "box-b", "box-c");
 
     /**
-     * A grant of 5 s outlasts a pause of 3 s. Voters that all start anew do not wait for it to pass, but only for the
-     * difference of their clocks.
+     * A grant of 5 s outlasts a pause of 3 s. Voters that all start fresh do not wait for the grant to expire, only for
+     * the maximum clock difference.
      */
     private static final Map<String, Object> DEFAULTS = Map.of(
             "coordination.peers.grant", "5s",
@@ -46,10 +46,10 @@ final class Instances implements AutoCloseable {
         VOTERS.forEach(node -> ports.put(node, FreePort.find()));
     }
 
-    /** Starts the voters that do not run, and waits until all take locks. */
+    /** Starts the voters that are not running, and waits until all of them can grant locks. */
     void startAll() {
         if (running.size() == 1) {
-            // Two voters cannot read enough from the third one, and would wait for the grant to pass
+            // Two restarted voters cannot recover enough state from the third, and would wait for the grant to expire
             close();
         }
         VOTERS.stream().filter(node -> !running.containsKey(node)).forEach(this::start);

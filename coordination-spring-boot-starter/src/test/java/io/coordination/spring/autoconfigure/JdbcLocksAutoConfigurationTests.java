@@ -176,7 +176,7 @@ class JdbcLocksAutoConfigurationTests {
                                     "The connection pool " + HomeMadePool.class.getName(), "exhausted")
                             .withMessageNotContaining("check the store");
                 }
-                assertThat(output.getAll()).containsOnlyOnce("Locks cannot open connections of their own");
+                assertThat(output.getAll()).containsOnlyOnce("Locks cannot open dedicated connections");
             });
         }
     }
@@ -255,7 +255,7 @@ class JdbcLocksAutoConfigurationTests {
                     assertThat(new JdbcTemplate(started.getBean(DataSource.class))
                                     .queryForList("select lock_key from coordination_lock", String.class))
                             .containsExactly("12");
-                    assertThat(output).doesNotContain("Locks cannot open connections of their own");
+                    assertThat(output).doesNotContain("Locks cannot open dedicated connections");
                 });
     }
 
