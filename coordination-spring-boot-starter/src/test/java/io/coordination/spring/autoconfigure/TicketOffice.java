@@ -23,7 +23,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.core.SpringProperties;
 import org.springframework.transaction.annotation.Transactional;
 
-/** An application that has its locks in a database, and uses each of the annotations. */
+/** An application that keeps its locks in a database and uses each of the annotations. */
 @Configuration(proxyBeanMethods = false)
 @EnableAutoConfiguration
 public class TicketOffice {
@@ -40,7 +40,7 @@ public class TicketOffice {
                 "--coordination.election.groups.expiry.priority=0");
     }
 
-    /** Starts from what was generated ahead of time, uses each annotation once, stops, and tells what has happened. */
+    /** Starts from the AOT-generated artifacts, uses each annotation once, stops, and returns the recorded events. */
     public static List<String> useGenerated() {
         SpringProperties.setFlag("spring.aot.enabled");
         try (ConfigurableApplicationContext context = start()) {

@@ -76,7 +76,7 @@ class TopicVariablesTests {
 
     @Test
     void aDurableTopicWhoseNameIsNotClearIsRefused() {
-        String advice = "A durable topic needs its exact name";
+        String advice = "A durable topic must be configured with its exact name";
 
         assertThat(refusal(application("", TOPICS + "ORDER_PAID_PUBLISH=durable")))
                 .contains(TOPICS + "ORDER_PAID_PUBLISH", advice);
@@ -101,7 +101,7 @@ class TopicVariablesTests {
         assertThat(refusal(application("topic: order.paid", TOPICS + "ORDER_PAID_ATTEMPTS=2")
                         .withBean(Failing.class)
                         .withBean(Other.class)))
-                .contains("ORDER_PAID_ATTEMPTS fits several names: [order.paid, orderPaid]");
+                .contains("ORDER_PAID_ATTEMPTS matches several names: [order.paid, orderPaid]");
     }
 
     private boolean isStored(ApplicationContext application, String topic) {

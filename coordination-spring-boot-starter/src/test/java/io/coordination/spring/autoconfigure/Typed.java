@@ -16,12 +16,12 @@ import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.core.io.ByteArrayResource;
 
-/** Applications with a YAML file and environment variables. */
+/** Creates applications that are configured with a YAML file and environment variables. */
 final class Typed {
 
     private Typed() {}
 
-    /** @param variables each as {@code NAME=value} */
+    /** @param variables the environment variables, each in the form {@code NAME=value} */
     static ApplicationContextRunner application(String yaml, String... variables) {
         Map<String, Object> environment = new LinkedHashMap<>();
         for (String variable : variables) {
@@ -51,7 +51,7 @@ final class Typed {
         return bound[0];
     }
 
-    /** Why the application does not start. */
+    /** Returns the message with which the application fails to start. */
     static String refusal(ApplicationContextRunner application) {
         StringBuilder message = new StringBuilder();
         application.run(started -> {

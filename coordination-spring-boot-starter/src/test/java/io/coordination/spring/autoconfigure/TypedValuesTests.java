@@ -59,7 +59,7 @@ class TypedValuesTests {
                 .isEqualTo(bound(application("")));
     }
 
-    /** Without the one for which an empty text is a value. */
+    /** Returns all properties except the one for which an empty string is a valid value. */
     private static List<String> properties() {
         return new ConfigurationMetadata()
                 .propertiesWithThoseUnderNames().keySet().stream()
@@ -117,9 +117,9 @@ class TypedValuesTests {
         assertThat(refusal(application(
                         "coordination: {store: jdbc, stoer: , node-id: a, peers.members: {a: 'ws://a:1', b: }}",
                         "COORDINATION_STORE=")))
-                .contains("coordination.store: It is empty, and hides \"jdbc\"")
+                .contains("coordination.store: The value is empty and overrides \"jdbc\"")
                 .contains("coordination.stoer: There is no such property. Did you mean coordination.store?")
-                .contains("peers.members[b]", "An address is ws://host:port");
+                .contains("peers.members[b]", "The address must be ws://host:port");
     }
 
     @Test
@@ -168,7 +168,7 @@ class TypedValuesTests {
     })
     void aProductAsStoreNamesTheRightValue(String product, String store) {
         assertThat(refusal(application("coordination.store: " + product)))
-                .contains("use " + store + ". Its value is one of local, peers, jdbc, redis.");
+                .contains("use " + store + ". The value must be one of local, peers, jdbc, redis.");
     }
 
     @Test
@@ -205,14 +205,14 @@ class TypedValuesTests {
               operations.timeout: 366 days
             """)))
                 .contains(
-                        "coordination.jdbc: It takes no value. Set the properties under it, such as coordination.jdbc.")
+                        "coordination.jdbc: This section must not have a value." + " Set the properties under it, such as coordination.jdbc.")
                 .contains("coordination.locks.lease: \"1m30\" is not a duration. Write it as 30s, ")
-                .contains("coordination.locks.renew: Its value is true or false, but was \"maybe\".")
-                .contains("coordination.locks.when-busy: Its value is one of fail, skip.")
+                .contains("coordination.locks.renew: The value must be true or false, but was \"maybe\".")
+                .contains("coordination.locks.when-busy: The value must be one of fail, skip.")
                 .contains("coordination.locks.max-retries: \"10k\" is not a whole number.")
-                .contains("coordination.locks.minimum-hold: It refers to a variable")
+                .contains("coordination.locks.minimum-hold: The value refers to a variable")
                 .contains("coordination.messages.buffered-bytes: \"lots\" is not a size. Write it as ")
-                .contains("coordination.messages.topics: It takes no value.")
+                .contains("coordination.messages.topics: This section must not have a value.")
                 .contains("operations.timeout", "365 days");
     }
 
@@ -223,7 +223,7 @@ class TypedValuesTests {
 
         assertThat(properties.locks().waitAtMost()).hasSeconds(5);
         assertThat(output)
-                .contains("coordination.node-id begins or ends with white space")
+                .contains("coordination.node-id has leading or trailing whitespace")
                 .contains("coordination.locks.wait-at-most is 5000 without a unit, and is read as 5000ms")
                 .contains("coordination.locks.maximum-waiting has a decimal point, and is read as 10.");
     }

@@ -30,11 +30,14 @@ import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The application closes while something is under way, which needs a lock and a turn as late as Spring waits for it. */
+/**
+ * The application shuts down while work is in flight. The work needs a lock and an operation turn at the latest point
+ * at which Spring still waits for it.
+ */
 @Timeout(120)
 class UnderWayAtTheEndTests {
 
-    /** In which phase of the end it goes on. */
+    /** The kinds of work, each with the shutdown phase in which it continues. */
     enum Work {
         REQUEST(WebServerApplicationContext.GRACEFUL_SHUTDOWN_PHASE + 1),
         TASK(SmartLifecycle.DEFAULT_PHASE),
@@ -146,7 +149,7 @@ class UnderWayAtTheEndTests {
         }
     }
 
-    /** Has the errand go on when its phase has come, and waits for its thread as late as it may. */
+    /** Lets the task continue when its shutdown phase is reached, and joins its thread as late as possible. */
     static final class Poller implements SmartLifecycle, AutoCloseable {
 
         final Thread thread;
@@ -179,7 +182,7 @@ class UnderWayAtTheEndTests {
             try {
                 thread.join();
             } catch (InterruptedException e) {
-                throw new IllegalStateException("Nobody interrupts tests.", e);
+                throw new IllegalStateException("The test was interrupted unexpectedly.", e);
             }
         }
 

@@ -34,7 +34,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Text with a line break comes from another copy or from the store, and must not begin a line of the log. */
+/** Text with a line break that comes from another instance or from the store must not start a new log line. */
 @ExtendWith(OutputCaptureExtension.class)
 class ForgedLogLinesTests {
 
@@ -90,7 +90,7 @@ class ForgedLogLinesTests {
                 .acquireAsync(seat, LockOptions.defaults())
                 .toCompletableFuture();
         Thread.currentThread().setName(name);
-        // Not earlier: the renamed thread may log the grant itself, and the log's pattern prints its name
+        // Enable tracing only now: the renamed thread may log the grant itself, and the log pattern prints its name
         LoggingSystem.get(getClass().getClassLoader()).setLogLevel("io.coordination.lock", LogLevel.TRACE);
         String target = "seat " + lease.get().token();
 

@@ -34,13 +34,13 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 
-/** The same application several times, with nothing configured but its store. */
+/** Runs several instances of the same application, with only the store configured. */
 @ExtendWith(OutputCaptureExtension.class)
 class IdenticalCopiesTests {
     @RegisterExtension
-    final CopiesOnAStore all = new CopiesOnAStore();
+    final CopiesOnAStore fixture = new CopiesOnAStore();
 
-    private final List<ConfigurableApplicationContext> copies = all.running;
+    private final List<ConfigurableApplicationContext> copies = fixture.running;
 
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration
@@ -54,7 +54,7 @@ class IdenticalCopiesTests {
     }
 
     private ConfigurableApplicationContext start(String store, String... arguments) {
-        return all.start(store, List.of(Shop.class), arguments);
+        return fixture.start(store, List.of(Shop.class), arguments);
     }
 
     private static List<PeerReport.MemberRow> members(ConfigurableApplicationContext copy) {
@@ -64,14 +64,14 @@ class IdenticalCopiesTests {
                 .members();
     }
 
-    /** Each store has its own mailbox. Direct links are the same on all of them. */
+    /** Each store has its own mailbox implementation, whereas direct links work the same way for all stores. */
     @ParameterizedTest
     @StoreSource({"POSTGRESQL, direct", "POSTGRESQL, store", "MARIADB, store", "MYSQL, store", "REDIS, store"})
     void copiesShareMessagesALeaderAndTheirConnections(String store, String way) {
         for (int i = 0; i < 3; i++) {
             start(store, "--coordination.peers.direct=" + way.equals("direct"));
         }
-        // A copy gets all that is published after its start, also before its links are up
+        // An instance receives everything published after it starts, even before its links are up
         copies.get(0).getBean(CrossInstanceSynchronizer.class).publish("prices", "4");
         for (var copy : copies) {
             eventually(() -> assertThat(copy.getBean(Shop.class).heard).containsExactly("4"));
@@ -104,7 +104,7 @@ class IdenticalCopiesTests {
         String store = "MARIADB";
         var holder = start(store);
         DistributedLockManager waiter = start(store).getBean(DistributedLockManager.class);
-        // This copy does not wait, so it does not poll
+        // This instance is not waiting for the lock, so it does not poll
         List<Resource> heard = new CopyOnWriteArrayList<>();
         start(store).getBean(WakeUps.class).subscribe(heard::add);
         eventually(() -> assertThat(members(holder))
@@ -139,7 +139,7 @@ class IdenticalCopiesTests {
     @ValueSource(strings = {"POSTGRESQL", "REDIS"})
     void applicationsInOneStoreAreApart(String store) {
         start(store);
-        assertThat(members(start(store, "--spring.application.name=other-" + all.application)))
+        assertThat(members(start(store, "--spring.application.name=other-" + fixture.application)))
                 .isEmpty();
         assertThat(members(start(store))).hasSize(1);
     }

@@ -24,7 +24,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The log, the health, the page and the meters of one copy report another. */
+/** Verifies how the log, health indicator, page and meters of one instance report on another instance. */
 @ExtendWith(OutputCaptureExtension.class)
 class ObservedCopiesTests {
 
@@ -56,7 +56,7 @@ class ObservedCopiesTests {
         eventually(() -> assertThat(values("peers.unreachable")).containsExactly(1.0));
 
         start("other");
-        eventually(() -> assertThat(output.getAll()).contains("other is reached now."));
+        eventually(() -> assertThat(output.getAll()).contains("other is now reachable."));
         assertThat(output.getAll().lines())
                 .filteredOn(line -> line.contains(WARNING))
                 .singleElement()
@@ -96,7 +96,7 @@ class ObservedCopiesTests {
                 .health();
     }
 
-    /** Only those about instances. */
+    /** Returns only the problems that concern instances. */
     private List<String> problemsOnThePage() {
         JsonNode page = JsonMapper.shared()
                 .valueToTree(observer.getBean(CoordinationPageEndpoint.class).overview(null));

@@ -51,13 +51,16 @@ import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
-/** A web application with open-in-view for two persistence units, and the database access of another instance. */
+/**
+ * A web application that uses open-in-view for two persistence units, plus database access that simulates another
+ * instance.
+ */
 final class Bank {
 
     private static final Map<Database, Bank> STARTED = new EnumMap<>(Database.class);
     private static final AtomicLong IDS = new AtomicLong();
 
-    /** The statements of the application, without those of the other instance. */
+    /** The statements run by the application, excluding those of the other instance. */
     final List<String> statements = new CopyOnWriteArrayList<>();
 
     final HikariDataSource pool;
@@ -66,7 +69,9 @@ final class Bank {
     DistributedLockManager locks;
     ConfigurableApplicationContext application;
 
-    /** Its pool has one connection without auto-commit, and it fetches in batches. */
+    /**
+     * The second persistence unit. Its pool has a single connection without auto-commit, and it uses batch fetching.
+     */
     final EntityManager secondUnit;
 
     private final EntityManagerFactory first;
@@ -117,7 +122,7 @@ final class Bank {
         }
     }
 
-    /** Ends the applications after a class of tests. Databases and persistence units stay for the next class. */
+    /** Closes the applications after a test class. Databases and persistence units are reused by the next class. */
     static final class Closing implements AfterAllCallback {
         @Override
         public void afterAll(ExtensionContext context) {
@@ -197,7 +202,7 @@ final class Bank {
         return IDS.incrementAndGet();
     }
 
-    /** Runs the code in a controller, and throws what it throws. */
+    /** Runs the code in a controller, and rethrows any exception. */
     void request(Executable controller) throws Exception {
         long id = newId();
         CompletableFuture<Boolean> outcome = new CompletableFuture<>();
@@ -216,16 +221,16 @@ final class Bank {
                         .build(),
                 HttpResponse.BodyHandlers.discarding());
         if (!outcome.getNow(false)) {
-            throw new AssertionError("The request has not reached the controller.");
+            throw new AssertionError("The request did not reach the controller.");
         }
     }
 
-    /** Commits as another instance would. */
+    /** Runs and commits a transaction as another instance would. */
     void elsewhere(Consumer<EntityManager> work) {
         otherInstance.runInTransaction(work);
     }
 
-    /** Takes a lock, without a transaction. */
+    /** Acquires and releases a lock, without a transaction. */
     void lock() {
         try {
             locks.acquire(Resource.of("wallet", "any")).close();
@@ -244,7 +249,7 @@ final class Bank {
         transaction.executeWithoutResult(status -> work.run());
     }
 
-    /** Saves an empty wallet, after {@code content} has filled it. */
+    /** Creates a wallet, lets {@code content} populate it, and saves it. */
     long wallet(Consumer<Model.Wallet> content) {
         Model.Wallet wallet = new Model.Wallet();
         wallet.id = newId();
@@ -264,7 +269,7 @@ final class Bank {
         return wallet(wallet -> {});
     }
 
-    /** Changes or checks the committed wallet. */
+    /** Changes or checks the committed state of a wallet. */
     void committed(long id, Consumer<Model.Wallet> work) {
         elsewhere(other -> work.accept(other.find(Model.Wallet.class, id)));
     }

@@ -22,7 +22,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/** The statements and connections that re-reading takes, and its limits. */
+/** Verifies the statements and connections that re-reading needs, and its limits. */
 @ExtendWith({Bank.Closing.class, OutputCaptureExtension.class})
 class CostTests {
 

@@ -8,7 +8,7 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/** Servers that start when a test needs them, and end with the JVM. */
+/** Database servers that start on demand and stop with the JVM. */
 enum Database {
     POSTGRESQL,
     MARIADB,
@@ -22,7 +22,7 @@ enum Database {
             server = switch (this) {
                 case POSTGRESQL -> Postgres.start();
                 case MARIADB -> MariaDb.start();
-                // Hibernate creates tables of collections without a primary key
+                // Hibernate creates collection tables without a primary key
                 case MYSQL ->
                     new DriverManagerDataSource(MySql.url("fresh") + "&sessionVariables=sql_require_primary_key=off");
             };

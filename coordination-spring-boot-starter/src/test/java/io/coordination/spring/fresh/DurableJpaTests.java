@@ -54,7 +54,7 @@ class DurableJpaTests {
             entities = SharedEntityManagerCreator.createSharedEntityManager(unit);
         }
 
-        /** The insert reaches the database only with the commit, after the verdict. */
+        /** The insert is flushed only on commit, after the verdict. */
         @AtomicOperation(name = "open", id = "#call", rollback = "refund", durable = true)
         @WithLock(name = "wallet", key = "#wallet")
         @Transactional

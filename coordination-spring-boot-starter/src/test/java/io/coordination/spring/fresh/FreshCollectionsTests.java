@@ -21,7 +21,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.springframework.dao.OptimisticLockingFailureException;
 
-/** Collections that a request has loaded before its lock. */
+/** Tests for collections that a request loaded before acquiring its lock. */
 @ParameterizedClass
 @StoreSource({"POSTGRESQL", "MARIADB", "MYSQL"})
 @ExtendWith(Bank.Closing.class)

@@ -25,7 +25,9 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.springframework.dao.OptimisticLockingFailureException;
 import org.springframework.transaction.TransactionDefinition;
 
-/** Entities that a request has loaded, and that another instance changes before the request gets its lock. */
+/**
+ * Tests for entities that a request has loaded and that another instance changes before the request acquires its lock.
+ */
 @ParameterizedClass
 @StoreSource({"POSTGRESQL", "MARIADB", "MYSQL"})
 @ExtendWith(Bank.Closing.class)
@@ -317,7 +319,7 @@ class FreshEntitiesTests {
             bank.committed(id, wallet -> wallet.balance = 10);
             bank.lock();
             assertThat(wallets).allMatch(wallet -> wallet.balance == 10);
-            // PostgreSQL refuses this in a transaction that has begun
+            // PostgreSQL rejects this call inside an open transaction
             bank.secondUnit.unwrap(Session.class).doWork(connection -> connection.setReadOnly(false));
         });
     }

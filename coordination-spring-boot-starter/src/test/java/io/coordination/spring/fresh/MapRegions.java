@@ -12,7 +12,7 @@ import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.engine.spi.SharedSessionContractImplementor;
 import org.jspecify.annotations.Nullable;
 
-/** A second-level cache in the memory of one instance. */
+/** An in-memory second-level cache, local to one instance. */
 @SuppressWarnings("serial")
 final class MapRegions extends RegionFactoryTemplate {
 

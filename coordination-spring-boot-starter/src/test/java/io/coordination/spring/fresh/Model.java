@@ -34,7 +34,7 @@ import org.hibernate.annotations.Filter;
 import org.hibernate.annotations.FilterDef;
 import org.hibernate.annotations.ParamDef;
 
-/** Entities with the usual kinds of mapping. */
+/** Entities with common kinds of mapping. */
 @SuppressWarnings("NullAway") // Hibernate sets the fields
 final class Model {
 
@@ -92,7 +92,7 @@ final class Model {
         List<String> phones = new ArrayList<>();
     }
 
-    /** Mutable, and without {@code equals}. */
+    /** A mutable value that does not implement {@code equals}. */
     static class Note {
         String text;
     }
@@ -114,7 +114,7 @@ final class Model {
         }
     }
 
-    /** Not serializable. */
+    /** A value that is not serializable. */
     record Step(String name) {}
 
     static class StepConverter implements AttributeConverter<Step, String> {
@@ -204,7 +204,7 @@ final class Model {
         int chairs;
     }
 
-    /** Calls the test from its entity listeners. */
+    /** An entity whose lifecycle callbacks call back into the test. */
     @Entity(name = "Audited")
     static class Audited {
         static final ThreadLocal<Runnable> LISTENER = ThreadLocal.withInitial(() -> () -> {});

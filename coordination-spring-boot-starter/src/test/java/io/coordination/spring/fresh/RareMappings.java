@@ -105,7 +105,7 @@ final class RareMappings {
         int[] floors = {1};
     }
 
-    /** Hibernate 7.2 does not find Jackson 3 itself. */
+    /** A JSON mapper, because Hibernate 7.2 does not detect Jackson 3. */
     static class Json implements FormatMapper {
         @Override
         public <T> T fromString(CharSequence text, JavaType<T> type, WrapperOptions options) {
@@ -118,7 +118,7 @@ final class RareMappings {
         }
     }
 
-    /** Without {@code equals}. */
+    /** A value that does not implement {@code equals}. */
     public static class Hours {
         public int opens;
     }

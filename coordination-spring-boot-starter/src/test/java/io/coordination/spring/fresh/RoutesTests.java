@@ -34,7 +34,7 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
-/** The ways to get a lock, each in a request that has read a wallet before. */
+/** Tests each way of acquiring a lock, in a request that has already read a wallet. */
 @ExtendWith(Bank.Closing.class)
 class RoutesTests {
 
