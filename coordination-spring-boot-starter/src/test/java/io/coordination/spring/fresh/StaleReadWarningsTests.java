@@ -28,12 +28,12 @@ import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Warnings come once for each method, so most tests lock from their own code. */
+/** Each warning is logged only once per method, so most tests acquire the lock from their own code. */
 @ExtendWith({Bank.Closing.class, OutputCaptureExtension.class})
 class StaleReadWarningsTests {
 
     private static final String WARNING = "may read stale data";
-    private static final String SNAPSHOT = "may already have its snapshot";
+    private static final String SNAPSHOT = "may already have taken its snapshot";
 
     private final Bank bank = Bank.on(Database.MARIADB);
     private final long id = bank.wallet();
@@ -69,7 +69,7 @@ class StaleReadWarningsTests {
         default void second() {}
     }
 
-    /** A JDK proxy, with an advice of the application around the lock. */
+    /** Returns a JDK proxy with application advice around the lock. */
     private Payments payments() {
         ProxyFactory proxy = new ProxyFactory(new Payments() {});
         proxy.addAdvice((MethodInterceptor) call -> call.proceed());
@@ -96,7 +96,7 @@ class StaleReadWarningsTests {
             bank.inTransaction(TransactionDefinition.ISOLATION_DEFAULT, () -> {
                 read();
                 bank.service.audited(() -> {
-                    // A transaction of its own for a part of the work is no remedy
+                    // A separate transaction for only part of the work does not solve the problem
                     bank.service.inNewTransaction(id, () -> {});
                 });
             });
@@ -127,7 +127,7 @@ class StaleReadWarningsTests {
     @ParameterizedTest
     @StoreSource({"POSTGRESQL", "MARIADB", "MYSQL"})
     void withPlainJdbcOnlyATransactionThatHasReadIsReported(Database database, CapturedOutput log) {
-        Bank.on(database); // creates the tables
+        Bank.on(database); // Creates the tables
         try (HikariDataSource pool = database.pool(1);
                 DistributedLockManager locks = withNewWarnings()) {
             pool.setTransactionIsolation("TRANSACTION_REPEATABLE_READ");

@@ -25,7 +25,7 @@ class CronTimesTests {
 
     private static final ZoneId BERLIN = ZoneId.of("Europe/Berlin");
 
-    /** Each time and each offset of these tests is a multiple of it. */
+    /** All times and offsets in these tests are multiples of this step. */
     private static final Duration STEP = Duration.ofMinutes(15);
 
     private static final Map<String, Predicate<LocalDateTime>> TIMES_OF_DAY = Map.of(
@@ -51,7 +51,9 @@ class CronTimesTests {
         return time.getDayOfWeek() == DayOfWeek.SUNDAY;
     }
 
-    /** Lord Howe changes by half an hour, Troll by two hours, Sao Paulo and Cairo at midnight, and Apia has skipped a day. */
+    /**
+     * Lord Howe shifts by half an hour, Troll by two hours, Sao Paulo and Cairo at midnight, and Apia skipped a day.
+     */
     @ParameterizedTest
     @CsvSource({
         "Europe/Berlin, 2026",
@@ -82,14 +84,14 @@ class CronTimesTests {
         return change == null ? after.plus(Duration.ofDays(366)) : change.getInstant();
     }
 
-    /** The moments at which the clock shows a matching time. */
+    /** Returns the instants at which the local time matches. */
     private static NavigableSet<Instant> shown(Predicate<LocalDateTime> matches, ZoneId zone, Instant change) {
         return new TreeSet<>(steps(change, Duration.ofDays(9)).stream()
                 .filter(time -> matches.test(LocalDateTime.ofInstant(time, zone)))
                 .toList());
     }
 
-    /** The moments at which the clock reaches or passes a matching time for the first time. */
+    /** Returns the instants at which the local time first reaches or passes a matching time. */
     private static NavigableSet<Instant> firstReached(Predicate<LocalDateTime> matches, ZoneId zone, Instant change) {
         List<Instant> steps = steps(change, Duration.ofDays(9));
         NavigableSet<Instant> times = new TreeSet<>();

@@ -40,7 +40,10 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
-/** Jobs with other advice, and jobs that end after their method has returned. A job with a period of a day runs once, at the start. */
+/**
+ * Tests for jobs with other advice, and for jobs that complete after their method has returned. A job with a period of
+ * one day runs once, at startup.
+ */
 @Tag("aop")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class JobAdviceTests {
@@ -69,7 +72,7 @@ class JobAdviceTests {
     @EnableResilientMethods
     static class Advice {
 
-        /** A feature switch, which is off for the first two calls of each method. */
+        /** Simulates a feature toggle that is off for the first two calls of each method. */
         @Bean
         @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
         static Advisor switches() {
@@ -78,14 +81,17 @@ class JobAdviceTests {
                     "switched*", call -> calls.merge(call.getMethod(), 1, Integer::sum) > 2 ? call.proceed() : null);
         }
 
-        /** As the timers and circuit breakers of other libraries do. */
+        /** Decorates the result with operators, as the timers and circuit breakers of other libraries do. */
         @Bean
         @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
         static Advisor operators() {
             return outer("decorated*", call -> ((Mono<?>) call.proceed()).hide().timeout(Duration.ofHours(1)));
         }
 
-        /** As reactive transactions and Micrometer's aspects may: the publisher of the method is no parent of the result. */
+        /**
+         * Defers the subscription, as reactive transactions and Micrometer's aspects may do. The method's publisher is
+         * then not a parent of the result.
+         */
         @Bean
         @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
         static Advisor deferring() {

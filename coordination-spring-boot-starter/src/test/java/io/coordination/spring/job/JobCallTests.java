@@ -24,7 +24,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.scheduling.annotation.Scheduled;
 
-/** Direct calls, runs on request, busy locks, and the record of all that. */
+/** Tests for direct calls, manual runs and busy locks, and for how they are recorded in the history. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class JobCallTests {
 

@@ -33,7 +33,9 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import org.springframework.scheduling.config.ScheduledTaskHolder;
 
-/** The ways to declare a job, in one application. A job with a period of a day runs once, at the start. */
+/**
+ * Tests the different ways to declare a job, in one application. A job with a period of one day runs once, at startup.
+ */
 @Tag("aop")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class JobDeclarationTests {
@@ -209,7 +211,7 @@ class JobDeclarationTests {
         }
     }
 
-    /** As the scope of Spring Cloud, it destroys a bean that it removes. It has one bean. */
+    /** A scope with a single bean that, like Spring Cloud's refresh scope, destroys the bean when it is removed. */
     static class RefreshScope extends SimpleThreadScope {
 
         private Runnable destruction = () -> {};

@@ -23,7 +23,7 @@ record JobInstance(String node, ConfigurableApplicationContext context) {
         return bean(ScheduledJobs.class);
     }
 
-    /** Reads the store. */
+    /** Reads the status of a job from the store. */
     JobStatus status(String job) {
         return jobs().statuses().stream()
                 .filter(status -> status.name().equals(job))
@@ -31,7 +31,7 @@ record JobInstance(String node, ConfigurableApplicationContext context) {
                 .orElseThrow(() -> new AssertionError(job + " is not among " + jobs().names()));
     }
 
-    /** Returns the stored runs, the oldest first. */
+    /** Returns the stored runs, oldest first. */
     List<JobRun> history(String job) {
         Map<String, List<JobRun>> histories = jobs().histories();
         assertThat(histories.keySet()).contains(job);
@@ -46,7 +46,7 @@ record JobInstance(String node, ConfigurableApplicationContext context) {
         return history(job);
     }
 
-    /** Runs a job that has no other runs meanwhile, and returns the stored run. */
+    /** Runs a job that has no other concurrent runs, and returns the stored run. */
     JobRun runNow(String job) {
         List<JobRun> before = history(job);
         jobs().runNow(job);

@@ -34,17 +34,23 @@ import org.springframework.core.env.Environment;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import org.springframework.scheduling.annotation.EnableScheduling;
 
-/** Instances of one application with jobs. They have only the auto-configuration that jobs need, so that they start quickly. */
+/**
+ * Instances of one application with jobs. They use only the auto-configuration that jobs need, so that they start
+ * quickly.
+ */
 final class JobInstances implements AutoCloseable {
 
-    /** The calls of jobs on all instances. */
+    /** The job calls on all instances. */
     final Runs runs = new Runs();
 
     private final String application = "shop-" + UUID.randomUUID();
     private final List<ConfigurableApplicationContext> started = new ArrayList<>();
     private final List<Wire> wires = new ArrayList<>();
 
-    /** Starts an instance with the store LOCAL, H2, POSTGRESQL, MARIADB, MYSQL or REDIS. Its node id is the next letter. */
+    /**
+     * Starts an instance with the store LOCAL, H2, POSTGRESQL, MARIADB, MYSQL or REDIS. Its node id is the next letter
+     * of the alphabet.
+     */
     JobInstance start(String store, List<Class<?>> beans, String... properties) {
         String node = String.valueOf((char) ('a' + started.size()));
         SpringApplicationBuilder builder = new SpringApplicationBuilder(beans.toArray(Class<?>[]::new))
@@ -74,7 +80,7 @@ final class JobInstances implements AutoCloseable {
         return new JobInstance(node, context);
     }
 
-    /** Returns a wire to a server on this machine, which is closed after the instances. */
+    /** Returns a wire to a server on this machine. The wire is closed after the instances. */
     Wire wireTo(int port) {
         Wire wire = new Wire(0, port);
         wires.add(wire);
@@ -136,7 +142,7 @@ final class JobInstances implements AutoCloseable {
         }
     }
 
-    /** Gives an instance all auto-configuration, as the application of a user has it. */
+    /** Enables all auto-configuration for an instance, as in a real application. */
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration
     static class Complete {}

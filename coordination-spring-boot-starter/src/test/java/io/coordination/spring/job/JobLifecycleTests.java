@@ -20,7 +20,7 @@ import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableAsync;
 import org.springframework.scheduling.annotation.Scheduled;
 
-/** Runs that meet a shutdown, a pause or their maximum hold. */
+/** Tests for runs that are affected by a shutdown, a pause or their maximum hold. */
 class JobLifecycleTests {
 
     @AutoClose
@@ -65,7 +65,7 @@ class JobLifecycleTests {
         }
     }
 
-    /** Lets the runs end while Spring waits for its scheduler. */
+    /** Releases the runs while Spring waits for its scheduler to stop. */
     static class ReleaseAtShutdown extends Recording implements SmartLifecycle {
 
         @Override

@@ -26,7 +26,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.scheduling.annotation.Scheduled;
 
-/** Instances that cannot reach their store, or have no free connection in their pool. */
+/** Tests for instances that cannot reach their store, or have no free connection in their pool. */
 @ExtendWith(OutputCaptureExtension.class)
 class JobOutageTests {
 
@@ -35,7 +35,7 @@ class JobOutageTests {
 
     private final Runs runs = instances.runs;
 
-    /** A lock whose release was cut off stays for its lease. */
+    /** The leases are short, because a lock whose release was lost remains held until its lease expires. */
     static class Jobs extends Recording {
 
         @Scheduled(cron = EACH_SECOND)
@@ -123,7 +123,7 @@ class JobOutageTests {
     }
 
     @Test
-    @SuppressWarnings("try") // the connection is only held
+    @SuppressWarnings("try") // The connection is only held, not used
     void jobsGoOnWhileThePoolIsFull() throws SQLException {
         JobInstance instance =
                 instances.start("POSTGRESQL", List.of(Frequent.class), "spring.datasource.hikari.maximum-pool-size=1");

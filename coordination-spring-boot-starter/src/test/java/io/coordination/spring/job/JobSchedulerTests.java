@@ -23,7 +23,7 @@ import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 import reactor.core.publisher.Mono;
 
-/** Jobs run on the scheduler that Spring would choose, and take their date from its clock. */
+/** Verifies that jobs run on the scheduler that Spring would choose, and take their date from its clock. */
 class JobSchedulerTests {
 
     @AutoClose
@@ -69,7 +69,7 @@ class JobSchedulerTests {
             return new ThreadPoolTaskScheduler();
         }
 
-        /** The scheduler of {@code spring.threads.virtual.enabled}. */
+        /** The type of scheduler that {@code spring.threads.virtual.enabled} selects. */
         @Bean
         SimpleAsyncTaskScheduler reports() {
             SimpleAsyncTaskScheduler scheduler = new SimpleAsyncTaskScheduler();
@@ -153,7 +153,7 @@ class JobSchedulerTests {
         JobInstance after = instances.start(
                 "H2", List.of(Nightly.class), "clock.date=2131-03-26T12:00:00Z", "changed.cron=0 0 5 * * *");
         after.awaitHistory("madeUp", 3);
-        // The clocks change on the 25th
+        // Daylight saving time starts on the 25th
         assertThat(runs.of("madeUp"))
                 .extracting(Runs.Run::tick)
                 .containsExactlyElementsOf(Stream.of("24T01:30", "25T01:00", "26T00:30")

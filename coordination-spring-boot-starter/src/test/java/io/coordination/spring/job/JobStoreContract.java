@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The promises of every {@link JobStore}. Each test has job names of its own, so tests may share the stored rows. */
+/** Contract tests for every {@link JobStore}. Each test uses its own job names, so tests may share the stored rows. */
 public abstract class JobStoreContract {
 
     private static final int THREADS = 8;
@@ -34,7 +34,7 @@ public abstract class JobStoreContract {
     private final String job = "job-" + UUID.randomUUID();
     private JobStore store;
 
-    /** Returns the store as one more instance has it. All stores of a test must see the same rows. */
+    /** Returns the store as seen by an additional instance. All stores of a test must see the same rows. */
     protected abstract JobStore store();
 
     @BeforeEach
@@ -73,7 +73,7 @@ public abstract class JobStoreContract {
         Instant before = store.read(List.of(job)).now();
         write(0, "first", "");
         Instant after = store.read(List.of(job)).now();
-        // The servers run on this machine, so a larger difference is a wrong zone or unit
+        // The servers run on this machine, so a larger difference indicates a wrong time zone or unit
         assertThat(Duration.between(before, Instant.now()).abs()).isLessThan(Duration.ofMinutes(10));
         assertThat(after).isBetween(before, before.plus(Duration.ofMinutes(10)));
     }
@@ -245,7 +245,7 @@ public abstract class JobStoreContract {
         }
     }
 
-    /** Several threads share each instance. Returns the results by the number of the thread. */
+    /** Runs the call on several threads per instance. Returns the results, indexed by thread number. */
     private static List<Set<String>> together(List<JobStore> instances, BiFunction<JobStore, Integer, Set<String>> call)
             throws Exception {
         CyclicBarrier start = new CyclicBarrier(THREADS);

@@ -32,7 +32,7 @@ import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 import org.springframework.scheduling.config.TaskSchedulerRouter;
 
-/** Applications that have no table for their jobs, may not use it, or do not need it. Each test has an empty database. */
+/** Tests for applications whose job table is missing, inaccessible or not needed. Each test uses an empty database. */
 @ExtendWith(OutputCaptureExtension.class)
 class JobTableTests {
 

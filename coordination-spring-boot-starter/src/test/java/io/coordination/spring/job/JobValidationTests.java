@@ -14,7 +14,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.scheduling.annotation.Scheduled;
 
-/** Mistakes in the annotation show at the start. */
+/** Verifies that mistakes in the annotation are reported at startup. */
 @ExtendWith(OutputCaptureExtension.class)
 class JobValidationTests {
 
@@ -90,7 +90,7 @@ class JobValidationTests {
     @Test
     void theStartWarnsOfArgumentsThatShareAMinimumHold(CapturedOutput output) {
         instances.start("LOCAL", List.of(Tenants.class));
-        assertThat(output.getAll().lines().filter(line -> line.contains("give the annotation a key")))
+        assertThat(output.getAll().lines().filter(line -> line.contains("add a key to the annotation")))
                 .singleElement(InstanceOfAssertFactories.STRING)
                 .contains("WARN", "Tenants.withoutKey");
     }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.springframework.scheduling.annotation.Scheduled;
 
-/** Three instances whose schedulers have clocks that differ by ten minutes. No job has a minimum hold. */
+/** Tests with three instances whose scheduler clocks differ by up to ten minutes. No job has a minimum hold. */
 class OncePerTickTests {
 
     private static final Duration PERIOD = Duration.ofMillis(200);

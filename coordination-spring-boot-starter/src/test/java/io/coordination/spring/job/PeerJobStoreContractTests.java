@@ -26,7 +26,7 @@ class PeerJobStoreContractTests extends JobStoreContract {
     private final TimeSource time = new SystemTimeSource();
     private final Scheduler scheduler = new SystemScheduler(time);
 
-    /** On this clock, the timeout of a call outlasts a pause of the JVM. */
+    /** A slowed clock, so that a JVM pause does not cause a call to time out. */
     private final TimeSource slow = () -> new Moment(time.nanos() / 4, time.micros());
 
     private final Scheduler slowScheduler = new SystemScheduler(slow);
@@ -47,7 +47,7 @@ class PeerJobStoreContractTests extends JobStoreContract {
             channels.add(channel);
             stores.add(new PeerJobStore(id, group, channel, () -> true, slow, slowScheduler));
         }
-        // A voter dials those with a later name, which must listen by then
+        // A voter dials the voters with later names, which must already be listening
         List.of(2, 1, 0).forEach(index -> channels.get(index).start());
     }
 

@@ -6,7 +6,7 @@ import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.annotation.Value;
 
-/** Records the calls of jobs on one instance. */
+/** Records the job calls on one instance. */
 final class Recorder {
 
     private final Runs runs;
@@ -19,7 +19,7 @@ final class Recorder {
         this.node = node;
     }
 
-    /** Returns the number of this call among those of the job, from 1. */
+    /** Records the call and returns its number among the calls of the job, starting at 1. */
     int record(String job) {
         return record(job, jobs.currentTick().orElse(null));
     }

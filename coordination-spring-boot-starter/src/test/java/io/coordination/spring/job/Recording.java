@@ -5,7 +5,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 /** A bean whose methods record their calls. */
 class Recording {
 
-    /** The 30th of February: such a job runs only on request. */
+    /** February 30, so that the job runs only on request. */
     static final String NEVER = "0 0 0 30 2 *";
 
     static final String EACH_SECOND = "* * * * * *";

@@ -15,10 +15,10 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
-/** The calls that the methods of an application have recorded, on all of its instances. Safe for any thread. */
+/** The calls recorded by the methods of an application on all of its instances. Thread-safe. */
 final class Runs {
 
-    /** The tick is null in a direct call. */
+    /** One recorded call. The tick is null for a direct call. */
     record Run(String job, @Nullable JobTick tick, String instance, String thread) {}
 
     /** The exceptions that have reached the error handler of a scheduler. */
@@ -49,12 +49,12 @@ final class Runs {
         return of(job);
     }
 
-    /** Waits for so many further runs. A frequent job thus serves as a clock. */
+    /** Waits for the given number of additional runs, which lets a frequent job serve as a clock. */
     void awaitMore(String job, int count) {
         await(job, of(job).size() + count);
     }
 
-    /** Completes when the test has released the job, or has ended. */
+    /** Returns a future that completes when the test releases the job or ends. */
     CompletableFuture<Boolean> released(String job) {
         CompletableFuture<Boolean> gate = gates.computeIfAbsent(job, name -> new CompletableFuture<>());
         if (isOver) {

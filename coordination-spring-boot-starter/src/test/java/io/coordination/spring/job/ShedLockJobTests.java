@@ -22,7 +22,7 @@ import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableAsync;
 import org.springframework.scheduling.annotation.Scheduled;
 
-/** Applications that keep ShedLock's annotation, and take its locks through our adapter. */
+/** Tests for applications that keep ShedLock's annotation and acquire its locks through the adapter. */
 class ShedLockJobTests {
 
     @AutoClose
@@ -124,7 +124,7 @@ class ShedLockJobTests {
     }
 
     @Configuration(proxyBeanMethods = false)
-    @SuppressWarnings("removal") // applications still use it
+    @SuppressWarnings("removal") // Applications still use this mode
     @EnableSchedulerLock(defaultLockAtMostFor = "1m", interceptMode = EnableSchedulerLock.InterceptMode.PROXY_SCHEDULER)
     static class AroundTheScheduler {
 
