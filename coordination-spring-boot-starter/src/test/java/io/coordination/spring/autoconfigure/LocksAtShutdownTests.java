@@ -42,7 +42,9 @@ import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactor
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 
-/** Applications on Redis that close. A shutdown that waits for a phase or a lease exceeds the timeout of its test. */
+/**
+ * Tests the shutdown of applications on Redis. A shutdown that waits for a phase or a lease exceeds the test's timeout.
+ */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class LocksAtShutdownTests {
 

@@ -79,16 +79,16 @@ class MessagePropertiesTests {
 
         assertThat(output)
                 .contains("APPLICATION FAILED TO START")
-                .contains("coordination.messages.window", "window is from 4 to")
-                .contains("coordination.messages.unhandled-bytes", "unhandledBytes is at least")
-                .contains("coordination.messages.buffered-bytes", "bufferedBytes is at least")
-                .contains("coordination.messages.patience", "patience is at least 1 s")
-                .contains("coordination.messages.topics[ ]", "A topic has 1 to 128 characters")
-                .contains("coordination.messages.topics[seats].concurrency", "concurrency is from 1 to 1024")
-                .contains("coordination.messages.topics[seats].attempts", "attempts is at least 1")
-                .contains("coordination.messages.topics[seats].first-backoff", "firstBackoff is above zero")
-                .contains("coordination.messages.topics[seats].longest-backoff", "longestBackoff is above zero")
-                .contains("coordination.messages.topics[seats].timeout", "timeout is above zero");
+                .contains("coordination.messages.window", "window must be from 4 to")
+                .contains("coordination.messages.unhandled-bytes", "unhandledBytes must be at least")
+                .contains("coordination.messages.buffered-bytes", "bufferedBytes must be at least")
+                .contains("coordination.messages.patience", "patience must be at least 1 s")
+                .contains("coordination.messages.topics[ ]", "A topic must have 1 to 128 characters")
+                .contains("coordination.messages.topics[seats].concurrency", "concurrency must be from 1 to 1024")
+                .contains("coordination.messages.topics[seats].attempts", "attempts must be at least 1")
+                .contains("coordination.messages.topics[seats].first-backoff", "firstBackoff must be positive")
+                .contains("coordination.messages.topics[seats].longest-backoff", "longestBackoff must be positive")
+                .contains("coordination.messages.topics[seats].timeout", "timeout must be positive");
     }
 
     private void bound(Consumer<MessageProperties> check, String... settings) {

@@ -31,7 +31,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.EventListener;
 
-/** Several instances in one JVM that publish and listen, over real WebSockets. */
+/** Several instances in one JVM publish and receive messages over real WebSockets. */
 @Timeout(300)
 @ExtendWith(OutputCaptureExtension.class)
 class MessagesTests {
@@ -47,7 +47,10 @@ class MessagesTests {
             "--coordination.messages.topics.sales.attempts=2",
             "--coordination.messages.topics.sales.first-backoff=1ms");
 
-    /** Until all take part and know of each other: whoever is not known yet is not waited for. */
+    /**
+     * Waits until all instances have joined and know each other, because a publisher does not wait for an unknown
+     * instance.
+     */
     @BeforeEach
     void startAll() {
         instances.startAll();
@@ -147,7 +150,7 @@ class MessagesTests {
 
     private void awaitEverybody() {
         for (String node : Instances.VOTERS) {
-            await(node + " takes part with all others")
+            await(node + " has joined all other instances")
                     .atMost(Duration.ofSeconds(60))
                     .until(() -> {
                         MessagesStatus status = synchronizer(node).status();
@@ -186,7 +189,7 @@ class MessagesTests {
             return new Board(messages);
         }
 
-        /** Needs what needs the synchronizer. */
+        /** Depends on a bean that itself depends on the synchronizer. */
         @Bean
         DeadLetters deadLetters(Board board) {
             return letter -> board.kept.add(letter.id());

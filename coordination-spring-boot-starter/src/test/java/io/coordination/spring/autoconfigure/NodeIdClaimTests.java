@@ -42,7 +42,7 @@ class NodeIdClaimTests {
         }
     }
 
-    /** Each has its own lock file. */
+    /** Simulates a container. Each container has its own lock file. */
     private static HostNames container(String host) {
         return new HostNames(host, UUID.randomUUID().toString());
     }

@@ -34,12 +34,15 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** Instances start and stop normally, over real links. None misses a message, and none warns. */
+/** Instances start and stop normally, over real links. No instance misses a message or logs a warning. */
 @Timeout(120)
 @ExtendWith(OutputCaptureExtension.class)
 class NormalStopsTests {
 
-    /** A lease may end and a handshake may time out when the JVM pauses, so only the warnings of these loggers count. */
+    /**
+     * A lease may expire and a handshake may time out when the JVM pauses, so only warnings from these loggers are
+     * checked.
+     */
     private static final Pattern WARNING =
             Pattern.compile(" (WARN|ERROR) .*(coordination\\.causal|MessageSubscribers|is shutting down)");
 

@@ -91,23 +91,23 @@ class OperationPropertiesTests {
 
         assertThat(output)
                 .contains("APPLICATION FAILED TO START")
-                .contains("coordination.operations.concurrency", "concurrency is positive, but was 0.")
-                .contains("coordination.operations.queue-capacity", "queueCapacity is positive, but was -1.")
-                .contains("coordination.operations.reserved-for-critical", "is not negative, but was -2.")
-                .contains("coordination.operations.offer-timeout", "offerTimeout is positive")
-                .contains("coordination.operations.aging-interval", "agingInterval is not negative")
-                .contains("coordination.operations.remembered-ids", "the number of remembered ids is positive")
-                .contains("coordination.operations.remember-for", "the time for which ids are remembered is positive")
-                .contains("coordination.operations.stall-threshold", "stallThreshold is positive")
-                .contains("coordination.operations.timeout", "timeout is positive and at most 365 days, but was PT0S.")
-                .contains("coordination.operations.queue-timeout", "queueTimeout is positive")
-                .contains("coordination.operations.deadline", "deadline is positive")
-                .contains("coordination.operations.cancel-grace", "cancelGrace is not negative")
-                .contains("coordination.operations.retries", "retries is 0 to 1000, but was -1.")
-                .contains("coordination.operations.retry-backoff", "retryBackoff is not negative")
+                .contains("coordination.operations.concurrency", "concurrency must be positive, but was 0.")
+                .contains("coordination.operations.queue-capacity", "queueCapacity must be positive, but was -1.")
+                .contains("coordination.operations.reserved-for-critical", "must not be negative, but was -2.")
+                .contains("coordination.operations.offer-timeout", "offerTimeout must be positive")
+                .contains("coordination.operations.aging-interval", "agingInterval must not be negative")
+                .contains("coordination.operations.remembered-ids", "the number of remembered ids must be positive")
+                .contains("coordination.operations.remember-for", "the time for which ids are remembered must be positive")
+                .contains("coordination.operations.stall-threshold", "stallThreshold must be positive")
+                .contains("coordination.operations.timeout", "timeout must be positive and at most 365 days, but was PT0S.")
+                .contains("coordination.operations.queue-timeout", "queueTimeout must be positive")
+                .contains("coordination.operations.deadline", "deadline must be positive")
+                .contains("coordination.operations.cancel-grace", "cancelGrace must not be negative")
+                .contains("coordination.operations.retries", "retries must be between 0 and 1000, but was -1.")
+                .contains("coordination.operations.retry-backoff", "retryBackoff must not be negative")
                 .contains("coordination.operations.rollback-timeout", "at most 365 days, but was PT8784H.")
-                .contains("coordination.operations.rollback-attempts", "rollbackAttempts is 1 to 1000, but was 0.")
-                .contains("coordination.operations.shutdown.timeout", "shutDownTimeout is positive");
+                .contains("coordination.operations.rollback-attempts", "rollbackAttempts must be between 1 and 1000, but was 0.")
+                .contains("coordination.operations.shutdown.timeout", "shutDownTimeout must be positive");
     }
 
     @Test
@@ -116,7 +116,7 @@ class OperationPropertiesTests {
 
         assertThat(output)
                 .contains("coordination.operations.reserved-for-critical")
-                .contains("Of the queue's 10 places at least one is for all operations.");
+                .contains("At least one of the queue's 10 slots must remain available to all operations.");
     }
 
     private static void startUpFails(Map<String, Object> operations) {

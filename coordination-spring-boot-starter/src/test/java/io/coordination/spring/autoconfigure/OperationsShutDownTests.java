@@ -27,7 +27,7 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 
-/** Whole applications that close while operations run. */
+/** Tests complete applications that shut down while operations are running. */
 @Timeout(120)
 class OperationsShutDownTests {
 

@@ -8,8 +8,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Whole applications, each with a class path of its own that lacks the jars of some libraries. For any two of Actuator, Micrometer,
- * JDBC, web, Reactor and Jackson, one application lacks the first and has the second.
+ * Starts complete applications, each on its own classpath that lacks the jars of some libraries. For any two of
+ * Actuator, Micrometer, JDBC, web, Reactor and Jackson, one application lacks the first and has the second.
  */
 class OptionalLibrariesTests {
 
@@ -100,14 +100,14 @@ class OptionalLibrariesTests {
                 .doesNotContain("coordinationObservedOperations");
     }
 
-    /** The application has taken a lock, run an operation and handled a message. */
+    /** Returns the bean names after the application has acquired a lock, run an operation and handled a message. */
     private static List<String> beansWithout(List<List<String>> libraries) throws Exception {
         List<Path> classPath = new ArrayList<>(OwnClassPath.usual());
         libraries.stream()
                 .flatMap(List::stream)
                 .forEach(jar -> assertThat(classPath.removeIf(
                                 entry -> entry.getFileName().toString().startsWith(jar)))
-                        .as("a jar begins with %s", jar)
+                        .as("a jar name starts with %s", jar)
                         .isTrue());
         return OwnClassPath.call(classPath, SmallApplication.class, "beans");
     }

@@ -7,19 +7,19 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Runs something with a class path of its own, on which all classes are loaded anew. */
+/** Runs code on an isolated classpath, from which all classes are loaded again. */
 final class OwnClassPath {
 
     private OwnClassPath() {}
 
-    /** That of the tests. */
+    /** Returns the classpath of the tests. */
     static List<Path> usual() {
         return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
                 .map(Path::of)
                 .toList();
     }
 
-    /** What a public static method without parameters returns. */
+    /** Invokes a public static method without parameters, and returns its result. */
     @SuppressWarnings("unchecked")
     static List<String> call(List<Path> classPath, Class<?> type, String method) throws Exception {
         URL[] urls = new URL[classPath.size()];
@@ -27,13 +27,13 @@ final class OwnClassPath {
             urls[i] = classPath.get(i).toUri().toURL();
         }
         Thread thread = Thread.currentThread();
-        ClassLoader usual = thread.getContextClassLoader();
+        ClassLoader original = thread.getContextClassLoader();
         try (URLClassLoader loader = new URLClassLoader(urls, ClassLoader.getPlatformClassLoader())) {
             thread.setContextClassLoader(loader);
             return (List<String>)
                     loader.loadClass(type.getName()).getMethod(method).invoke(null);
         } finally {
-            thread.setContextClassLoader(usual);
+            thread.setContextClassLoader(original);
         }
     }
 }

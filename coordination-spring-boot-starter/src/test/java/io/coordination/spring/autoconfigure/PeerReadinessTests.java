@@ -15,12 +15,12 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.health.contributor.Status;
 import org.springframework.context.annotation.Configuration;
 
-/** When an instance that has just started is ready for traffic. */
+/** Tests when a newly started instance is ready for traffic. */
 class PeerReadinessTests {
 
     @Test
     void whenItsVoteCountsUnlessTheApplicationHasTakenItsReadinessBack() {
-        // With so long a grant, no vote counts before all three voters run
+        // With such a long grant, no vote counts until all three voters are running
         try (Instances instances =
                 new Instances(Application.class, WebApplicationType.NONE, "--coordination.peers.grant=5m")) {
             instances.start("box-a");

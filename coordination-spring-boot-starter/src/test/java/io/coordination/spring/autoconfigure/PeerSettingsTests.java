@@ -27,7 +27,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
-/** What is wrong with {@code coordination.peers} stops the application at its start, in words. */
+/** Invalid {@code coordination.peers} settings fail startup with a readable message. */
 @ExtendWith(OutputCaptureExtension.class)
 class PeerSettingsTests {
 
@@ -58,7 +58,7 @@ class PeerSettingsTests {
     void peersWithoutMembersAreNoStore(CapturedOutput output) {
         fails("--coordination.store=peers");
 
-        assertThat(output).contains("coordination.peers.members", "List all voters, this one included");
+        assertThat(output).contains("coordination.peers.members", "List all voters, including this one");
     }
 
     @Test
@@ -202,7 +202,7 @@ class PeerSettingsTests {
                 .close();
         fails(member("box-a"), "--coordination.node-id=box-a", SECRET, data);
 
-        assertThat(output).contains("is that of box-b, and this is box-a");
+        assertThat(output).contains("belongs to box-b, but this instance is box-a");
     }
 
     @Test
@@ -210,7 +210,8 @@ class PeerSettingsTests {
         SpringApplication application = application();
         application
                 .run(
-                        // The smaller node id dials, so this instance sends nothing to the other machine
+                        // The instance with the smaller node id dials, so this instance sends nothing to the other
+                        // machine
                         "--coordination.peers.members.box-a=ws://192.0.2.7:8090",
                         member("box-b"),
                         "--coordination.peers.members.box-c=ws://127.0.0.1:" + FreePort.find(),

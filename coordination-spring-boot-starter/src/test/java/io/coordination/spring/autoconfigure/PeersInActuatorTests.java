@@ -34,7 +34,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.EventListener;
 
-/** What operators see of the other instances. */
+/** Tests what Actuator shows about the other instances. */
 class PeersInActuatorTests {
 
     private static final Instances instances = new Instances(Application.class, WebApplicationType.NONE);
@@ -141,7 +141,10 @@ class PeersInActuatorTests {
                 .untilAsserted(() -> assertThat(news).containsSubsequence("box-b GONE", "box-b UP"));
     }
 
-    /** Returns the report that shows them up. After a pause of this JVM, they are suspected for a moment. */
+    /**
+     * Returns the first report that shows the other instances as up. After a pause of this JVM, they are briefly
+     * suspected.
+     */
     private PeerReport awaitUp(String node, int others) {
         return Awaitility.await()
                 .atMost(Duration.ofSeconds(30))

@@ -34,7 +34,7 @@ import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 
-/** Instances that show each other certificates, from bundles in their configuration. */
+/** Instances authenticate each other with certificates from their configured SSL bundles. */
 class PeersOverTlsTests {
 
     private static final List<String> VOTERS = List.of("box-a", "box-b");
@@ -113,7 +113,7 @@ class PeersOverTlsTests {
         List<String> arguments = new ArrayList<>();
         arguments.add("--coordination.node-id=" + node);
         arguments.add("--coordination.peers.address=localhost");
-        // Voters that all start anew wait only for the difference of their clocks
+        // Voters that all start fresh wait only for the maximum clock difference
         arguments.add("--coordination.peers.fresh=true");
         arguments.add("--coordination.peers.workers=false");
         arguments.add("--coordination.peers.max-clock-difference=100ms");

@@ -23,7 +23,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** Several instances in one JVM, over real WebSockets. */
+/** Runs several instances in one JVM, over real WebSockets. */
 class PeersTests {
 
     private static final LockOptions ONCE = LockOptions.defaults().withWaitAtMost(Duration.ZERO);
@@ -119,7 +119,7 @@ class PeersTests {
 
     @Test
     void aWorkerTakesLocksWithoutAVote() throws Exception {
-        // Where workers may ask, voters wait for a whole grant at their start
+        // If workers may request locks, voters wait for a whole grant at startup
         try (Instances withWorkers = new Instances(
                 Instance.class,
                 WebApplicationType.NONE,

@@ -105,7 +105,7 @@ class PermitsTests {
         }
     }
 
-    /** A caller leaves only together with two others, so all permits must be in use again and again. */
+    /** Each caller releases its permit only together with two others, so all permits must be in use repeatedly. */
     private static void assertLimitHolds(List<ApplicationContext> instances) throws Exception {
         CyclicBarrier threeInside = new CyclicBarrier(3);
         Set<Resource> held = ConcurrentHashMap.newKeySet();
@@ -143,8 +143,8 @@ class PermitsTests {
 
         CopiesOnAStore.eventually(() -> {
             assertThat(output)
-                    .contains("permits of the lock \"exports\": this one has 3, and right has 5")
-                    .contains("this one has 5, and left has 3");
+                    .contains("permits of the lock \"exports\": this instance has 3, and right has 5")
+                    .contains("this instance has 5, and left has 3");
             assertThat(page(left).path("problems").toString())
                     .contains("exports has 3 permits on left, but 5 on right");
         });

@@ -12,9 +12,7 @@ class PropertiesPageTests {
     private static final Path PAGE = Path.of("../docs/properties.md");
 
     private static final String HOW_TO_WRITE_IT =
-            "docs/properties.md is not what the Javadoc of the properties says. To write it anew: mvn -pl"
-                    + " coordination-spring-boot-starter -am test -Dtest=PropertiesPageTests"
-                    + " -Dsurefire.failIfNoSpecifiedTests=false -Dproperties.page=write";
+            "docs/properties.md does not match the Javadoc of the properties." + " To regenerate it: mvn -pl coordination-spring-boot-starter -am test" + " -Dtest=PropertiesPageTests -Dsurefire.failIfNoSpecifiedTests=false" + " -Dproperties.page=write";
 
     @Test
     void thePageSaysWhatTheMetadataSay() throws IOException {

@@ -13,7 +13,10 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** An application that takes a lock, runs an operation and gives itself a message, for class paths without this or that; it refers to no optional library. */
+/**
+ * An application that acquires a lock, runs an operation and sends itself a message. It references no optional library,
+ * so it can run on reduced classpaths.
+ */
 @EnableAutoConfiguration
 public class SmallApplication {
 
@@ -24,7 +27,7 @@ public class SmallApplication {
         heard = word;
     }
 
-    /** Starts the application, does all that, stops, and tells which beans of ours there were. */
+    /** Starts the application, exercises it, stops it, and returns the names of the starter's beans. */
     public static List<String> beans() throws InterruptedException {
         try (ConfigurableApplicationContext context = SpringApplication.run(
                 SmallApplication.class,

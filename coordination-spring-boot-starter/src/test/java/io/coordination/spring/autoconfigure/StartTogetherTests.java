@@ -15,7 +15,7 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** Instances that are deployed together find an empty database together. */
+/** Instances that are deployed together initialize an empty database concurrently. */
 class StartTogetherTests {
 
     private static final int INSTANCES = 12;
