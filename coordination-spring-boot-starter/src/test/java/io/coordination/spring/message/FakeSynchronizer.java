@@ -19,7 +19,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Gives what is published to the subscribers of this process at once, on the thread that publishes, and takes down what is asked of it. */
+/**
+ * Delivers published messages synchronously to the subscribers in this JVM, on the publishing thread, and records the
+ * calls that it receives.
+ */
 public final class FakeSynchronizer implements CrossInstanceSynchronizer {
 
     private static final ProcessId SELF = new ProcessId("box-a", 17);
@@ -30,7 +33,7 @@ public final class FakeSynchronizer implements CrossInstanceSynchronizer {
     private volatile MessagesStatus status = status(State.NEW);
     private long published;
 
-    /** What was asked of it, in order: {@code subscribe <name>}, {@code start}, {@code close}. */
+    /** Returns the recorded calls in order: {@code subscribe <name>}, {@code start}, {@code close}. */
     public List<String> calls() {
         return List.copyOf(calls);
     }
@@ -46,7 +49,7 @@ public final class FakeSynchronizer implements CrossInstanceSynchronizer {
                 .orElseThrow(() -> new AssertionError("no subscriber " + name + " among " + subscribers));
     }
 
-    /** Gives it to all subscribers of the topic; what one of them throws is thrown. */
+    /** Delivers the payload to all subscribers of the topic. An exception from a subscriber is propagated. */
     public void give(String topic, Object payload) throws Exception {
         give(new MessageId(SELF, ++published), topic, payload);
     }
@@ -112,7 +115,7 @@ public final class FakeSynchronizer implements CrossInstanceSynchronizer {
         status = status(State.CLOSED);
     }
 
-    /** One that has nothing to tell but its state. */
+    /** Returns an empty status with the given state. */
     public static MessagesStatus status(State state) {
         return new MessagesStatus(
                 SELF, state, VectorClock.empty(), new ArrayList<>(), List.of(), List.of(), 0, 0, 0, 0);

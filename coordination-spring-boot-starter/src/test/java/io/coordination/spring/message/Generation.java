@@ -6,7 +6,10 @@ import io.coordination.journal.ValueCodec;
 import java.util.function.UnaryOperator;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The codecs over a mapper of each generation. The mapper has Jackson's defaults, which differ more than those of Spring Boot. */
+/**
+ * Creates codecs for each major version of Jackson. The mappers use Jackson's own defaults, which differ more between
+ * the versions than Spring Boot's do.
+ */
 enum Generation {
     JACKSON_2,
     JACKSON_3;
@@ -15,7 +18,7 @@ enum Generation {
         return payloads(mapper -> mapper, builder -> builder);
     }
 
-    /** Uses the settings for this generation. */
+    /** Creates a codec with the settings that apply to this version. */
     PayloadCodec payloads(UnaryOperator<ObjectMapper> for2, UnaryOperator<JsonMapper.Builder> for3) {
         return this == JACKSON_2
                 ? new JsonPayloads(Jackson2Mapper.of(for2.apply(new ObjectMapper())))

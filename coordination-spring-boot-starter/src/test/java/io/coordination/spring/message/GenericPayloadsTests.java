@@ -41,7 +41,7 @@ import tools.jackson.databind.jsontype.TypeSerializer;
 
 class GenericPayloadsTests {
 
-    /** Reads and writes generic holders as release 0.2 does. */
+    /** Reads and writes generic containers the way release 0.2 does. */
     private static final JsonMapper PLAIN = JsonMapper.shared();
 
     private final PayloadCodec codec = generation().payloads();
@@ -176,7 +176,7 @@ class GenericPayloadsTests {
         return new String(codec.write(payload), UTF_8);
     }
 
-    /** A payload, with the type that its listener declares. */
+    /** A payload and the type that its listener declares. */
     record Held(Object value, Type type) {
 
         List<Held> inEveryHolder() {
@@ -208,7 +208,7 @@ class GenericPayloadsTests {
         }
     }
 
-    // ---- holders
+    // ---- generic containers
 
     record Envelope<T>(T body) {}
 
@@ -264,7 +264,7 @@ class GenericPayloadsTests {
 
     record Unwrapped<T>(@JsonUnwrapped T body) {}
 
-    // ---- alternatives
+    // ---- polymorphic types
 
     record Plain(int number) {}
 
@@ -356,7 +356,7 @@ class GenericPayloadsTests {
 
     record Undeclared(int two) implements Deduced {}
 
-    /** Has the id as a property of its own too, with two names for one class. */
+    /** Also exposes the type id as a regular property, and has two names for one class. */
     @JsonTypeInfo(use = Id.NAME, property = "kind", visible = true)
     @JsonSubTypes(
             @JsonSubTypes.Type(

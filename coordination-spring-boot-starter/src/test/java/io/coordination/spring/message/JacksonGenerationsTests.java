@@ -53,7 +53,7 @@ import org.springframework.core.ResolvableType;
 import tools.jackson.databind.cfg.EnumFeature;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Each generation reads what either one has written. */
+/** Verifies that each Jackson version reads the output of both versions. */
 class JacksonGenerationsTests {
 
     private static final Instant AT = Instant.parse("2026-01-02T03:04:05.123456789Z");
@@ -156,7 +156,7 @@ class JacksonGenerationsTests {
         assertThat(read).as(json).usingRecursiveComparison().isEqualTo(written.value());
     }
 
-    /** As with spring.jackson.use-jackson2-defaults. */
+    /** Corresponds to spring.jackson.use-jackson2-defaults. */
     @Test
     void jackson3WithTheDefaultsOfJackson2AgreesWithIt() throws Exception {
         record Due(Month month, Instant at, Duration within, Status status) {}

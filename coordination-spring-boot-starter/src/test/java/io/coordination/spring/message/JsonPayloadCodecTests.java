@@ -126,7 +126,7 @@ class JsonPayloadCodecTests {
         assertThatThrownBy(() -> codec.read(codec.write("seat"), Seat.class)).isInstanceOf(failure());
         assertThatThrownBy(() -> codec.read(codec.write("{} {}"), Seat.class)).isInstanceOf(failure());
         assertThatThrownBy(() -> codec.read(codec.write("null"), Seat.class))
-                .hasMessageContaining("is null, and not a value of " + Seat.class.getName());
+                .hasMessageContaining("must be a value of " + Seat.class.getName() + ", but is null");
     }
 
     record Seat(String name, Instant soldAt) {}

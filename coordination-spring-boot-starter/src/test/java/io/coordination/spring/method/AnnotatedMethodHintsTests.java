@@ -57,7 +57,7 @@ class AnnotatedMethodHintsTests {
     void expressionsReadTheirArguments() {
         assertThat(isCalled(Order.class, "seat")).isTrue();
         assertThat(isCalled(Seat.class, "getRow")).isTrue();
-        assertThat(isCalled(Seat.class, "inWords")).isTrue();
+        assertThat(isCalled(Seat.class, "describe")).isTrue();
         assertThat(isCalled(Seat.class, "getPrice")).isFalse();
         assertThat(isCalled(CallRoot.class, "getMethodName")).isTrue();
     }
@@ -98,7 +98,7 @@ class AnnotatedMethodHintsTests {
         void refund(Order order) {}
 
         @WithLock(key = "@halls.of(#order)")
-        @AtomicOperation(key = "#order.seat.inWords() + methodName", rollback = "release")
+        @AtomicOperation(key = "#order.seat.describe() + methodName", rollback = "release")
         public void seat(Order order) {}
 
         @CausalListener("sold")
@@ -126,7 +126,7 @@ class AnnotatedMethodHintsTests {
             return 1;
         }
 
-        public String inWords() {
+        public String describe() {
             return "first row";
         }
     }

@@ -49,8 +49,8 @@ class AnnotationValidatorTests {
     void aMethodThatAProxyOfInterfacesDoesNotHaveIsNamed() {
         ApplicationContextRunner byInterfaces =
                 LockContext.with(Named.class).withPropertyValues("spring.aop.proxy-target-class=false");
-        assertProblems(byInterfaces, "Named.notInTheInterface(): the bean has a proxy of its interfaces");
-        assertProblems(lazily(byInterfaces), "Named.notInTheInterface(): the bean has a proxy of its interfaces");
+        assertProblems(byInterfaces, "Named.notInTheInterface(): the bean has an interface-based proxy");
+        assertProblems(lazily(byInterfaces), "Named.notInTheInterface(): the bean has an interface-based proxy");
         assertProblems(LockContext.with(Named.class));
         assertProblems(LockContext.with(Desk.class).withPropertyValues("spring.aop.proxy-target-class=false"));
     }
@@ -60,16 +60,16 @@ class AnnotationValidatorTests {
         assertProblems(
                 LockContext.with(Keys.class),
                 "Keys.unparsable(Order): key = \"#order.\" is not a SpEL expression",
-                "Keys.unknown(Order): key = \"#ordr.id\" uses the unknown variable #ordr; known are #order, #p0",
+                "Keys.unknown(Order): key = \"#ordr.id\" uses the unknown variable #ordr; known" + " variables: #order, #p0",
                 "Keys.unknownProperty(Order): key = \"#order.idd\" uses the unknown property idd of Order",
                 "Keys.unknownDeepProperty(Order): key = \"#order.address.town\" uses the unknown property town of Address",
                 "Keys.unknownMethod(Order): key = \"#order.number()\" calls the unknown method number of Order",
                 "Keys.unquoted(Order): key = \"order-1\" uses the unknown name order; #order is an argument",
-                "Keys.arithmetic(): key = \"2026-11\" computes the same for every call",
+                "Keys.arithmetic(): key = \"2026-11\" evaluates to the same value for every call",
                 "Keys.function(Order): key = \"#twice(#order)\" calls an unknown function",
-                "Keys.assigned(Order): key = \"#order = 5\" changes something: it is only read",
-                "Keys.counted(Order): key = \"#order.stops[0]++\" changes something: it is only read",
-                "Keys.countedDown(Order): key = \"--#order\" changes something: it is only read");
+                "Keys.assigned(Order): key = \"#order = 5\" modifies a value, but must be read-only",
+                "Keys.counted(Order): key = \"#order.stops[0]++\" modifies a value, but must be" + " read-only",
+                "Keys.countedDown(Order): key = \"--#order\" modifies a value, but must be read-only");
     }
 
     @Test
@@ -82,17 +82,17 @@ class AnnotationValidatorTests {
         assertProblems(
                 LockContext.with(Settings.class),
                 "Settings.unreadable(): lease = \"soon\" is not a duration",
-                "Settings.negative(): lease: lease is longer than zero",
-                "Settings.many(): waitAtMost: waitAtMost is not negative",
-                "Settings.many(): maxRetries: maxRetries is not negative",
+                "Settings.negative(): lease: lease must be positive",
+                "Settings.many(): waitAtMost: waitAtMost must not be negative",
+                "Settings.many(): maxRetries: maxRetries must not be negative",
                 "Settings.many(): onLost has 2 values",
                 "Settings.placeholder(): lease = \"${no.such.lease}\"",
                 "Settings.namePlaceholder(): name = \"${no.such.name}\"",
-                "Settings.template(long): name = \"order-#{#id}\" has an expression",
-                "Settings.joined(long): name = \"'order-' + #id\" has an expression",
-                "Settings.numbered(long): name = \"#p0\" has an expression",
-                "Settings.blank(): A lock name has at least one visible character",
-                "Settings.control(): A lock name has no control characters",
+                "Settings.template(long): name = \"order-#{#id}\" contains an expression",
+                "Settings.joined(long): name = \"'order-' + #id\" contains an expression",
+                "Settings.numbered(long): name = \"#p0\" contains an expression",
+                "Settings.blank(): A lock name must have at least one visible character",
+                "Settings.control(): A lock name must not contain control characters",
                 "Settings.twoNames(): the annotation contradicts itself");
     }
 
@@ -100,10 +100,10 @@ class AnnotationValidatorTests {
     void returnTypesThatCannotWorkAreNamed() {
         assertProblems(
                 LockContext.with(Results.class),
-                "Results.plainFuture(): it returns Future, whose completion cannot be followed",
-                "Results.ownFuture(): it returns FutureTask, whose completion cannot be followed",
-                "Results.publisher(): it returns Publisher, whose subscriptions cannot be followed",
-                "Results.javaPublisher(): it returns Publisher, whose subscriptions cannot be followed",
+                "Results.plainFuture(): it returns Future, whose completion cannot be tracked",
+                "Results.ownFuture(): it returns FutureTask, whose completion cannot be tracked",
+                "Results.publisher(): it returns Publisher, whose subscriptions cannot be tracked",
+                "Results.javaPublisher(): it returns Publisher, whose subscriptions cannot be tracked",
                 "Results.skippedPrimitive(): a skipped call has no value for its return type, which is int",
                 "Results.skippedValue(): a skipped call has no value for its return type, which is String",
                 "Results.skippedStage(): a skipped call has no value for its return type, which is CompletableFuture");
@@ -140,14 +140,14 @@ class AnnotationValidatorTests {
         org.assertj.core.api.Assertions.assertThatThrownBy(() -> application.run(
                         "--spring.main.web-application-type=none",
                         "--spring.main.lazy-initialization=true",
-                        // Jackson reads the classes of this package, and stops at one that is wrong on purpose
+                        // Jackson scans the classes of this package, and fails on one that is deliberately invalid
                         "--spring.autoconfigure.exclude=org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration,"
                                 + "org.springframework.boot.jackson.autoconfigure.JacksonAutoConfiguration",
                         "--coordination.store=local"))
                 .isInstanceOf(InvalidAnnotationException.class);
         assertThat(output)
                 .contains("APPLICATION FAILED TO START")
-                .contains("4 annotations of methods cannot work:")
+                .contains("Found 4 invalid method annotations:")
                 .contains("Unreachable.hidden(): a private method cannot be intercepted. Make it public.")
                 .contains("LazyBean.closed(): a final method")
                 .contains("Change the annotations");
@@ -385,7 +385,7 @@ class AnnotationValidatorTests {
         }
     }
 
-    /** Of those that come before the one that makes proxies. */
+    /** A post-processor that is created before the auto-proxy creator. */
     static class NeedsValid implements BeanPostProcessor, PriorityOrdered, BeanFactoryAware {
 
         @Override

@@ -24,7 +24,7 @@ import org.springframework.context.annotation.Bean;
 @ExtendWith(OutputCaptureExtension.class)
 class DefaultNamesTests {
 
-    static Stream<List<Class<?>>> beansThatKeepEachOtherFromRunning() {
+    static Stream<List<Class<?>>> conflictingBeans() {
         return Stream.of(
                 List.of(Billing.Cleanup.class, Shipping.Cleanup.class),
                 List.of(Customers.class, Invoices.class),
@@ -36,17 +36,17 @@ class DefaultNamesTests {
     }
 
     @ParameterizedTest
-    @MethodSource("beansThatKeepEachOtherFromRunning")
+    @MethodSource("conflictingBeans")
     void oneNameOfTwoBeansIsRefused(List<Class<?>> beans) {
         LockContext.with(beans.toArray(Class<?>[]::new))
                 .run(app -> assertThat(app)
                         .getFailure()
                         .isInstanceOf(InvalidAnnotationException.class)
                         .hasMessageContaining(
-                                "has no name of its own", "as is that of bean", "Set name on one of them"));
+                                "has the default name", "as does that of bean", "Set name on one of them"));
     }
 
-    static Stream<List<Class<?>>> beansThatDoNot() {
+    static Stream<List<Class<?>>> nonConflictingBeans() {
         return Stream.of(
                 List.of(Billing.Named.class, Shipping.Named.class),
                 List.of(CustomersByKey.class, InvoicesByKey.class),
@@ -55,21 +55,21 @@ class DefaultNamesTests {
     }
 
     @ParameterizedTest
-    @MethodSource("beansThatDoNot")
+    @MethodSource("nonConflictingBeans")
     void namesThatAreSharedOnPurposeStay(List<Class<?>> beans, CapturedOutput output) {
         LockContext.with(beans.toArray(Class<?>[]::new))
                 .run(app -> assertThat(app).hasNotFailed());
-        assertThat(output).doesNotContain("has no name of its own");
+        assertThat(output).doesNotContain("has the default name");
     }
 
     @Test
     void oneBeanThatWaitsForTheOtherIsWarnedAbout(CapturedOutput output) {
         LockContext.with(Billing.Waits.class, Shipping.Waits.class)
                 .run(app -> assertThat(app).hasNotFailed());
-        assertThat(output).containsOnlyOnce("called \"Waits.run\"").contains("one waits while the other runs");
+        assertThat(output).containsOnlyOnce("default name \"Waits.run\"").contains("one waits while the other runs");
     }
 
-    /** As the client of an HTTP interface, whose class is made while the application starts. */
+    /** Simulates an HTTP interface client, whose class is generated during startup. */
     @Test
     void theLockOfAnInterfaceIsNamedAfterIt() {
         LockContext.with(Clients.class)

@@ -14,7 +14,7 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.jdbc.core.JdbcTemplate;
 import reactor.core.publisher.Flux;
 
-/** The checks of durable operations at the start. */
+/** Tests the startup validation of durable operations. */
 class DurableDeclarationTests {
 
     @AutoClose
@@ -52,7 +52,7 @@ class DurableDeclarationTests {
 
     static class Right {
 
-        /** Nothing needs its argument or its result. */
+        /** Neither its argument nor its result needs to be stored. */
         @AtomicOperation(name = "upload", durable = true)
         public Object upload(InputStream data) {
             return data;

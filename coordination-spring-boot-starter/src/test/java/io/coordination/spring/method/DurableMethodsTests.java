@@ -32,7 +32,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
-/** The ways to declare a durable operation, and their recovery by an application that starts later. */
+/** Tests the ways to declare a durable operation, and their recovery by an application that starts later. */
 class DurableMethodsTests {
 
     private static final String SHORT_LEASE = "coordination.operations.durable.lease=500ms";
@@ -136,7 +136,7 @@ class DurableMethodsTests {
         ConfigurableApplicationContext first = start(SHORT_LEASE, "coordination.operations.concurrency=8");
         Object unused = first.getBean(Steps.class).stage(order(-1));
         unused = first.getBean(Outer.class).hangs(order(3));
-        // Closing would cancel a Mono, which is then undone here
+        // Closing the context would cancel the Mono, which would then be rolled back in this application
         first.getBean(DurableOperations.class).stopRecovery();
         unused = first.getBean(Steps.class).mono(order(-2)).subscribe(value -> {}, failure -> {});
         Awaitility.await().until(() -> calls(first).contains("mono -2"));
@@ -166,7 +166,7 @@ class DurableMethodsTests {
                                 jdbc.queryForObject("select count(*) from coordination_operation_end", Long.class));
                     }
                 }));
-        assertThat(endsBeforeCommit).as("of the step and of the root").containsExactly(2L);
+        assertThat(endsBeforeCommit).as("end rows of the step and the root").containsExactly(2L);
 
         assertThatIllegalStateException()
                 .isThrownBy(() -> outer.notDurable(order(2), () -> {

@@ -48,7 +48,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** On every route, a call ends only when a slow store has released its lock. */
+/** Verifies for every entry point that a call returns only after a slow store has released its lock. */
 class FinishedCallsTests {
 
     private static final Resource SEAT = Resource.named("seat");
@@ -57,7 +57,7 @@ class FinishedCallsTests {
     private static ConfigurableApplicationContext application;
 
     @Configuration(proxyBeanMethods = false)
-    // It would read the wrong annotations of other tests in this package
+    // Jackson would read the deliberately invalid annotations of other tests in this package
     @EnableAutoConfiguration(excludeName = "org.springframework.boot.jackson.autoconfigure.JacksonAutoConfiguration")
     @Import(Seats.class)
     static class Shop {
@@ -116,7 +116,7 @@ class FinishedCallsTests {
         application.close();
     }
 
-    static Stream<Named<Executable>> routes() {
+    static Stream<Named<Executable>> entryPoints() {
         Seats seats = application.getBean(Seats.class);
         DistributedLockManager locks = application.getBean(DistributedLockManager.class);
         return Stream.of(
@@ -155,7 +155,7 @@ class FinishedCallsTests {
     }
 
     @ParameterizedTest
-    @MethodSource("routes")
+    @MethodSource("entryPoints")
     void theStoreHasReleasedTheLock(Executable call) throws Throwable {
         int before = STORE.released.get();
 

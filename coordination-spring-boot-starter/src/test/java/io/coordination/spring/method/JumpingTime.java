@@ -11,7 +11,10 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The time of this machine, as far ahead as a test wants: a machine that slept for a day has lost its leases. */
+/**
+ * The system time plus an offset that tests can increase. Jumping a day ahead simulates a suspended machine that has
+ * lost its leases.
+ */
 final class JumpingTime implements TimeSource {
 
     private final TimeSource real = new SystemTimeSource();

@@ -6,7 +6,9 @@ import io.coordination.spring.message.FakeSynchronizer;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
-/** Applications with {@code @CausalListener}, that get their messages from themselves. */
+/**
+ * Creates applications with {@code @CausalListener} methods that receive their messages from a local fake synchronizer.
+ */
 final class ListenerContext {
 
     private ListenerContext() {}

@@ -306,7 +306,7 @@ class ListenerMethodTests {
     @interface OnSold {
 
         @AliasFor(annotation = CausalListener.class, attribute = "concurrency")
-        int atOnce() default 1;
+        int threads() default 1;
     }
 
     static class Configured {
@@ -322,7 +322,7 @@ class ListenerMethodTests {
                 timeout = "${seats.timeout}")
         void other(String seat) {}
 
-        @OnSold(atOnce = 2)
+        @OnSold(threads = 2)
         void own(String seat) {}
     }
 
