@@ -23,27 +23,27 @@ class ListenerValidatorTests {
                 "Unreachable.hidden(String): a private method would be called without the advice",
                 "Unreachable.shared(String): a static method would be called without the bean",
                 "Unreachable.answers(String): it returns CompletableFuture, which would be ignored",
-                "Unreachable.nothing(): it takes 0 parameters that are not those of a listener",
-                "Unreachable.three(String, ReceivedMessage, int): it takes 3 parameters that are not those of a listener",
-                "Unreachable.two(String, String): it takes 2 parameters that are not those of a listener",
-                "Unreachable.ofWhat(ReceivedMessage): it does not say what the payload is",
-                "Unreachable.ofAnything(ReceivedMessage): it does not say what the payload is",
-                "Unreachable.generic(Object): it does not say what the payload is");
+                "Unreachable.nothing(): it takes 0 parameters that are not valid for a listener",
+                "Unreachable.three(String, ReceivedMessage, int): it takes 3 parameters that are not" + " valid for a listener",
+                "Unreachable.two(String, String): it takes 2 parameters that are not valid for a" + " listener",
+                "Unreachable.rawMessage(ReceivedMessage): its payload type cannot be determined",
+                "Unreachable.wildcardMessage(ReceivedMessage): its payload type cannot be determined",
+                "Unreachable.generic(Object): its payload type cannot be determined");
     }
 
     @Test
     void settingsThatCannotWorkAreNamed() {
         assertProblems(
                 ListenerContext.with(Settings.class),
-                "Settings.noTopic(String): A topic has 1 to 128 characters",
-                "Settings.placeholder(String): topic = \"${no.such.topic}\" refers to a property that is not there",
-                "Settings.longName(String): The name of a subscriber has 1 to 128 characters",
-                "Settings.many(String): concurrency: concurrency is from 1 to 1024, but was -1",
-                "Settings.many(String): attempts: attempts is at least 1, but was 0",
+                "Settings.noTopic(String): A topic must have 1 to 128 characters",
+                "Settings.placeholder(String): topic = \"${no.such.topic}\" refers to an undefined" + " property",
+                "Settings.longName(String): The name of a subscriber must have 1 to 128 characters",
+                "Settings.many(String): concurrency: concurrency must be from 1 to 1024, but was -1",
+                "Settings.many(String): attempts: attempts must be at least 1, but was 0",
                 "Settings.many(String): timeout = \"soon\" is not a duration",
-                "Settings.noTime(String): timeout: timeout is above zero",
+                "Settings.noTime(String): timeout: timeout must be positive",
                 "Settings.twoTopics(String): the annotation contradicts itself",
-                "Settings.once(String): exactlyOnce needs a database that keeps what was handled");
+                "Settings.once(String): exactlyOnce needs a database to record handled messages");
     }
 
     @Test
@@ -51,8 +51,7 @@ class ListenerValidatorTests {
         assertProblems(
                 ListenerContext.with(Names.class, SubscriberBean.class),
                 "Names.on(",
-                "Names.board(String): it is called \"board\", as is the bean \"boardSubscriber\". Give one of them another"
-                        + " name.");
+                "Names.board(String): its name \"board\" is also used by the bean \"boardSubscriber\"." + " Rename one of them.");
     }
 
     @Test
@@ -60,8 +59,8 @@ class ListenerValidatorTests {
         assertProblems(
                 ListenerContext.withDatabaseAnd(Closed.class, NotInInterface.class)
                         .withPropertyValues("spring.aop.proxy-target-class=false"),
-                "Closed.on(String): its proxy does not pass this method on. Make the method public and not final",
-                "NotInInterface.on(String): its proxy does not pass this method on");
+                "Closed.on(String): its proxy does not delegate this method." + " Make the method public and not final",
+                "NotInInterface.on(String): its proxy does not delegate this method");
     }
 
     @Test
@@ -76,7 +75,7 @@ class ListenerValidatorTests {
     void withoutAnythingThatGivesThemMessagesListenersAreAMistake() {
         assertProblems(
                 LockContext.with(Listener.class),
-                "Listener.on(String): nothing gives it messages. Do not exclude CoordinationMessagesAutoConfiguration.");
+                "Listener.on(String): no messages can be delivered to it." + " Do not exclude CoordinationMessagesAutoConfiguration.");
     }
 
     private static void assertProblems(ApplicationContextRunner runner, String... expected) {
@@ -120,10 +119,10 @@ class ListenerValidatorTests {
 
         @CausalListener("seats")
         @SuppressWarnings("rawtypes")
-        void ofWhat(ReceivedMessage message) {}
+        void rawMessage(ReceivedMessage message) {}
 
         @CausalListener("seats")
-        void ofAnything(ReceivedMessage<?> message) {}
+        void wildcardMessage(ReceivedMessage<?> message) {}
 
         @CausalListener("seats")
         <T> void generic(T seat) {}

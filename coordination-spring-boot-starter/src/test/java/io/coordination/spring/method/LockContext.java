@@ -10,7 +10,7 @@ import org.springframework.boot.jdbc.autoconfigure.JdbcTemplateAutoConfiguration
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration;
 
-/** Applications with {@code @WithLock}. */
+/** Creates context runners for applications that use {@code @WithLock}. */
 final class LockContext {
 
     private LockContext() {}

@@ -108,7 +108,7 @@ class LockKeyTests {
         return keys;
     }
 
-    /** Two instances have other languages and zones, and so have two users of one instance. */
+    /** Instances may have different locales and time zones, and so may two users of one instance. */
     @Test
     void aKeyIsTheSameTextOnAllInstances() {
         Locale locale = Locale.getDefault();
@@ -203,7 +203,7 @@ class LockKeyTests {
             assertThatThrownBy(() -> shop.any(Map.of(1, 2))).hasMessageContaining("not a single value");
             assertThatThrownBy(() -> shop.any(new byte[] {1})).hasMessageContaining("not a single value");
             assertThatThrownBy(() -> shop.any(Optional.empty())).hasMessageContaining("is null");
-            assertThatThrownBy(() -> shop.any(new Object())).hasMessageContaining("no text of its own");
+            assertThatThrownBy(() -> shop.any(new Object())).hasMessageContaining("does not override toString()");
         });
     }
 
@@ -214,7 +214,7 @@ class LockKeyTests {
         });
     }
 
-    /** As an application that writes numbers, dates and its own types in the language of the user. */
+    /** Simulates an application that formats numbers, dates and its own types in the user's locale. */
     private static void withFormatters(Consumer<Shop> check) {
         LockContext.with(Shop.class, Regions.class)
                 .withInitializer(app -> {
@@ -248,12 +248,12 @@ class LockKeyTests {
         INNER {
             @Override
             public String toString() {
-                return "of another text";
+                return "a different label";
             }
         }
     }
 
-    /** As that of any library. */
+    /** Represents the {@code @Id} annotation of any persistence library. */
     @Retention(RetentionPolicy.RUNTIME)
     @interface Id {}
 

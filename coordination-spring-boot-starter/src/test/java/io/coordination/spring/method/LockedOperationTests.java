@@ -167,7 +167,8 @@ class LockedOperationTests {
                             () -> time.lose(locks.current().orElseThrow())))
                     .isInstanceOf(LeaseLostException.class);
             assertThat(sales.sold()).isZero();
-            // The caller is told at once; what is undone is undone elsewhere, and the lock is given back after.
+            // The caller is notified immediately. The rollback runs on another thread, and the lock is released
+            // afterward.
             await().untilAsserted(() -> {
                 assertThat(sales.notes()).containsExactly("undone under sale");
                 assertThat(locks.locks()).isEmpty();

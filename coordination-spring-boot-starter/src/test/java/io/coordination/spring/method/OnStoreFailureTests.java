@@ -28,7 +28,7 @@ class OnStoreFailureTests {
             Desk desk = app.getBean(Desk.class);
             assertThatExceptionOfType(LockNotAcquiredException.class)
                     .isThrownBy(desk::fails)
-                    .withMessageContaining("the database is away");
+                    .withMessageContaining("the database is unavailable");
             assertThat(desk.skips()).isEmpty();
             assertThat(desk.proceeds()).isEqualTo("ran");
         });
@@ -49,7 +49,7 @@ class OnStoreFailureTests {
                         failed -> assertThat(failed)
                                 .getFailure()
                                 .hasStackTraceContaining(
-                                        "onStoreFailure: an operation, a Mono, a Flux or a Flow does not run without its lock"));
+                                        "onStoreFailure: an operation, a Mono, a Flux or a Flow cannot" + " run without its lock"));
     }
 
     static class Desk {
@@ -84,7 +84,7 @@ class OnStoreFailureTests {
         LeaseStore store() {
             return new LeaseStore() {
 
-                private final IllegalStateException away = new IllegalStateException("the database is away");
+                private final IllegalStateException away = new IllegalStateException("the database is unavailable");
 
                 @Override
                 public void acquire(LeaseRequest request, Consumer<? super AcquireAnswer> reply) {
@@ -98,7 +98,7 @@ class OnStoreFailureTests {
 
                 @Override
                 public void release(Resource resource, Ticket ticket, Consumer<? super ReleaseAnswer> reply) {
-                    // The context would repeat an unconfirmed release for a whole lease before it closes
+                    // Otherwise the context would retry the unconfirmed release for a whole lease before closing
                     reply.accept(new ReleaseAnswer.Released());
                 }
             };

@@ -106,7 +106,7 @@ class OperationBesideOtherAdviceTests {
         }
     }
 
-    /** Registers the advice of transactions before ours: with equal orders it would be the outer one. */
+    /** Registers the transaction advice before ours, so that it would be the outer advice if the orders were equal. */
     @Configuration(proxyBeanMethods = false)
     @EnableTransactionManagement
     static class TransactionsFirst {}

@@ -7,7 +7,10 @@ import java.util.concurrent.CompletionException;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
-/** Applications with {@code @AtomicOperation} and an executor that runs one operation at a time. */
+/**
+ * Creates context runners for applications with {@code @AtomicOperation} and an executor that runs one operation at a
+ * time.
+ */
 final class OperationContexts {
 
     private OperationContexts() {}
@@ -38,7 +41,7 @@ final class OperationContexts {
     static Throwable failureOf(CompletableFuture<?> future) {
         try {
             Object unexpected = future.join();
-            throw new AssertionError("It did not fail, but resulted in " + unexpected);
+            throw new AssertionError("Expected a failure, but the result was " + unexpected);
         } catch (CompletionException failed) {
             return failed.getCause();
         }

@@ -25,14 +25,14 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Annotated operations that are called in a transaction. */
+/** Tests annotated operations that are called in a transaction. */
 @Tag("aop")
 class OperationTransactionTests {
 
     private static final List<Named<BiConsumer<AssertableApplicationContext, Runnable>>> TRANSACTIONS = List.of(
             Named.of("@Transactional", (app, work) -> app.getBean(Office.class).inTransaction(work)),
             Named.of(
-                    "a new one within another",
+                    "a new transaction within another",
                     (app, work) -> app.getBean(Office.class)
                             .inTransaction(() -> app.getBean(Office.class).inNewTransaction(work))),
             Named.of(
@@ -43,7 +43,7 @@ class OperationTransactionTests {
     private static final List<Named<Consumer<Accounts>>> DEPOSITS = List.of(
             Named.of("a value", Accounts::deposit),
             Named.of("a stage", accounts -> accounts.depositAndReturnStage().join()),
-            Named.of("a value, in a transaction of its own", Accounts::depositTransactionally));
+            Named.of("a value, in its own transaction", Accounts::depositTransactionally));
 
     static Stream<Arguments> kinds() {
         return TRANSACTIONS.stream()

@@ -27,16 +27,16 @@ class OperationValidatorTests {
         assertProblems(
                 LockContext.with(Settings.class),
                 "Settings.unreadable(): timeout = \"soon\" is not a duration",
-                "Settings.many(): timeout: timeout is positive",
-                "Settings.many(): retries: retries is 0 to 1000, but was -2",
-                "Settings.many(): rollbackAttempts: rollbackAttempts is 1 to 1000, but was 0",
+                "Settings.many(): timeout: timeout must be positive",
+                "Settings.many(): retries: retries must be between 0 and 1000, but was -2",
+                "Settings.many(): rollbackAttempts: rollbackAttempts must be between 1 and 1000, but" + " was 0",
                 "Settings.many(): priority has 2 values",
                 "Settings.placeholder(): deadline = \"${no.such.deadline}\"",
                 "Settings.namePlaceholder(): name = \"${no.such.name}\"",
-                "Settings.blank(): The name of an operation is not blank",
+                "Settings.blank(): The name of an operation must not be blank",
                 "Settings.twoNames(): the annotation contradicts itself",
                 "Settings.noLimit(): cancelGrace = \"none\" is not a duration",
-                "Settings.retriedFlux(): retries: a Flux or Flow is not tried again",
+                "Settings.retriedFlux(): retries: a Flux or Flow cannot be retried",
                 "Settings.joinedFlux(): whenDuplicate: a Flux or Flow cannot be joined");
     }
 
@@ -47,7 +47,7 @@ class OperationValidatorTests {
                 "Expressions.unknown(String): id = \"#ordr\" uses the unknown variable #ordr",
                 "Expressions.unquoted(String): key = \"order-1\" uses the unknown name order",
                 "Expressions.unparsable(String): dependsOn = \"#order.\" is not a SpEL expression",
-                "Expressions.colon(String): the name \"a:b\" has a colon",
+                "Expressions.colon(String): the name \"a:b\" must not contain a colon",
                 "Expressions.both(String): @WithLock: key = \"#lock\" uses the unknown variable #lock",
                 "Expressions.both(String): @AtomicOperation: key = \"#turn\" uses the unknown variable #turn");
     }
@@ -57,20 +57,17 @@ class OperationValidatorTests {
         assertProblems(
                 LockContext.with(Unreachable.class),
                 "Unreachable.hidden(): a private method",
-                "Unreachable.future(): it returns Future, whose completion cannot be followed",
-                "Unreachable.publisher(): it returns Publisher, whose subscriptions cannot be followed");
+                "Unreachable.future(): it returns Future, whose completion cannot be tracked",
+                "Unreachable.publisher(): it returns Publisher, whose subscriptions cannot be tracked");
     }
 
     @Test
     void dependenciesThatCannotWorkAreNamed() {
         assertProblems(
                 LockContext.with(Dependencies.class),
-                "Dependencies.unknown(String): dependsOn = \"pikc\" is not the name of an annotated operation; known are"
-                        + " Dependencies.unknown, more, pack, pick, without",
-                "Dependencies.withoutId(): dependsOn = \"pick\" stands for the operation of that name with the same id, but"
-                        + " this one has none",
-                "Dependencies.more(String): dependsOn = \"without\" stands for the operation of that name with the same id,"
-                        + " but that one has none",
+                "Dependencies.unknown(String): dependsOn = \"pikc\" is not the name of an annotated" + " operation; known operations: Dependencies.unknown, more, pack, pick, without",
+                "Dependencies.withoutId(): dependsOn = \"pick\" refers to the operation with that name" + " and the same id, but this operation has no id",
+                "Dependencies.more(String): dependsOn = \"without\" refers to the operation with that" + " name and the same id, but that operation has no id",
                 "Dependencies.more(String): dependsOn has a blank entry");
     }
 
@@ -80,8 +77,7 @@ class OperationValidatorTests {
                 .withBean("imports", AtomicOperationExecutor.class, AtomicOperationExecutor::create);
         assertProblems(
                 context.withBean("exports", AtomicOperationExecutor.class, AtomicOperationExecutor::create),
-                "Fine.operation(): it is not clear which executor runs it, and all other annotated operations: there are the"
-                        + " beans imports, exports. Mark one of them as @Primary.");
+                "ValidOperation.operation(): cannot determine the executor for this and all other" + " annotated operations, because there are several beans: imports, exports." + " Mark one of them as @Primary.");
         context.withBean(
                         "exports",
                         AtomicOperationExecutor.class,
@@ -110,14 +106,12 @@ class OperationValidatorTests {
     void rollbackMethodsThatCannotWorkAreNamed() {
         assertProblems(
                 LockContext.with(Rollbacks.class),
-                "Rollbacks.missing(String): rollback = \"none\" is not there: Rollbacks has no other method of that name. Add"
-                        + " one that takes (String), (String, RollbackContext), (String, Throwable), (RollbackContext) or"
-                        + " nothing.",
-                "Rollbacks.itself(): rollback = \"itself\" is not there",
-                "Rollbacks.wrong(String): rollback = \"takesInt\" does not fit: ",
+                "Rollbacks.missing(String): rollback = \"none\" was not found: Rollbacks has no other" + " method of that name. Add one that takes (String), (String, RollbackContext)," + " (String, Throwable), (RollbackContext) or nothing.",
+                "Rollbacks.itself(): rollback = \"itself\" was not found",
+                "Rollbacks.wrong(String): rollback = \"takesInt\" has incompatible parameters: ",
                 "Rollbacks.ambiguous(String): rollback = \"two\" is ambiguous: ",
                 "Rollbacks.staticOne(): rollback = \"shared\" is static",
-                "Rollbacks.unfollowed(): rollback = \"later\" has an end that cannot be seen: it returns Future");
+                "Rollbacks.unfollowed(): rollback = \"later\" has an unsupported return type: it" + " returns Future");
     }
 
     @Test

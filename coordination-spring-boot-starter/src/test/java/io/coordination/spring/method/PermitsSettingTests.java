@@ -87,7 +87,7 @@ class PermitsSettingTests {
                 .withUserConfiguration(Recorder.class);
     }
 
-    /** Wraps the manager as an application can: the wrapper runs the default methods itself. */
+    /** Wraps the manager as an application might, with a proxy that runs the default methods itself. */
     static class Recorder implements BeanPostProcessor {
         @Override
         public Object postProcessAfterInitialization(Object bean, String name) {

@@ -77,7 +77,7 @@ class ProxyCreationTests {
 
     @Test
     void anOperationRunsWithoutTransactionsOrReactor() {
-        // Finds Reactor when it is loaded, once for all tests of this JVM
+        // ContextRegistry detects Reactor when it is loaded, once for all tests in this JVM
         assertThat(ContextRegistry.getInstance()).isNotNull();
         OperationContexts.with(SynchronousOperationTests.Clerk.class)
                 .withPropertyValues("spring.aop.proxy-target-class=false")
@@ -189,7 +189,7 @@ class ProxyCreationTests {
         }
     }
 
-    // Public for the proxy that a class loader without some libraries makes.
+    // Public, so that a proxy can be created by a class loader that hides some libraries.
     public interface Counter {
 
         @WithLock("counter")
