@@ -61,7 +61,7 @@ class ReactiveOperationTests {
             assertThat(executor.operations()).hasSize(2);
             assertThat(seen).isEmpty();
             work.tryEmitValue("first");
-            // What the two subscribers are told comes on two threads: in turn is only what the operations do.
+            // The two subscribers are notified on different threads; only the operations themselves run in order
             await().untilAsserted(() -> assertThat(seen).containsExactlyInAnyOrder("first", "x", "y"));
             assertThat(inside).containsExactly("first", "x", "y");
             await().until(() -> executor.operations().isEmpty());
@@ -100,14 +100,14 @@ class ReactiveOperationTests {
     void anErrorComesAfterTheRollback() {
         run((feed, executor) -> {
             assertThatThrownBy(() -> feed.mono("a", () -> Mono.error(new IOException("mono failed")))
-                            .doOnError(failure -> feed.notes().add("told"))
+                            .doOnError(failure -> feed.notes().add("notified"))
                             .block(LONG))
                     .hasRootCauseMessage("mono failed");
             assertThatThrownBy(() -> feed.flux(
                                     "b",
                                     () -> Flux.concat(Flux.just("value"), Flux.error(new IOException("flux failed"))))
                             .doOnNext(feed.notes()::add)
-                            .doOnError(failure -> feed.notes().add("told"))
+                            .doOnError(failure -> feed.notes().add("notified"))
                             .blockLast(LONG))
                     .hasRootCauseMessage("flux failed");
             assertThatThrownBy(() -> feed.mono("c", () -> {
@@ -116,13 +116,13 @@ class ReactiveOperationTests {
                             .block(LONG))
                     .hasMessage("thrown");
             assertThat(feed.notes())
-                    .containsExactly("undone a FAILED", "told", "value", "undone b FAILED", "told", "undone c FAILED");
+                    .containsExactly("undone a FAILED", "notified", "value", "undone b FAILED", "notified", "undone c FAILED");
         });
     }
 
     @Test
     void aTimeOutCancelsTheWork() {
-        // The time is up only when the work has begun
+        // Advance the clock only after the work has started
         OperationContexts.with(VirtualTime.class, Feed.class).run(app -> {
             Feed feed = app.getBean(Feed.class);
             AtomicOperationExecutor executor = app.getBean(AtomicOperationExecutor.class);
@@ -143,7 +143,7 @@ class ReactiveOperationTests {
         });
     }
 
-    /** The limit of what is promised: Reactor does not tell when such work ends. */
+    /** Documents a limitation: Reactor does not signal when such work ends. */
     @Test
     void aBlockingCallThatIgnoresTheCancellationIsUndoneWhileItGoesOn() {
         run((feed, executor) -> {
@@ -175,7 +175,7 @@ class ReactiveOperationTests {
                 latch.await();
                 isOpen = true;
             } catch (InterruptedException ignored) {
-                // as drivers do that know no interrupts
+                // Ignore the interrupt, as some drivers do
             }
         }
     }
@@ -266,7 +266,8 @@ class ReactiveOperationTests {
     @Test
     void anInnerPublisherWithAKeyDoesNotBlockTheSubscriber() {
         run((feed, executor) -> {
-            // Subscribed to one after another: the holder of the key ends only if the waiter lets the subscriber go on
+            // These are subscribed to in order, so the key holder can finish only if the waiter does not block the
+            // subscriber
             Mono<String> holder = feed.keyed("k", work::asMono);
             Mono<String> waiter = feed.keyed("k", () -> Mono.just("keyed"));
             Mono<Sinks.EmitResult> end = Mono.fromCallable(() -> work.tryEmitValue("first"));

@@ -276,7 +276,7 @@ class RollbackMethodTests {
             note("undone " + id);
         }
 
-        /** With the method whose transaction it is in. */
+        /** Records the text together with the name of the method whose transaction is active. */
         void note(String text) {
             String transaction = TransactionSynchronizationManager.getCurrentTransactionName();
             String method = transaction == null ? null : transaction.substring(transaction.lastIndexOf('.') + 1);
@@ -326,7 +326,7 @@ class RollbackMethodTests {
         }
     }
 
-    // Public for a proxy of interfaces.
+    // Public, as required for a JDK proxy
     public interface Book {
 
         void writeUndoneByInterface();

@@ -36,7 +36,7 @@ class SchedulerLockTests {
             assertThat(locks.tryAcquire(
                             Resource.named("invoices"), LockOptions.defaults().withWaitAtMost(Duration.ZERO)))
                     .isEmpty();
-            // Nobody waits for the rest of the quarter of an hour
+            // Shutdown does not wait for the rest of the 15-minute hold
             assertThat(locks.shutDown()).succeedsWithin(Duration.ofSeconds(30));
         });
     }

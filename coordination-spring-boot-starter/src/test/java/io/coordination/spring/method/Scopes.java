@@ -5,7 +5,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.support.SimpleThreadScope;
 
-/** A scope in which each thread has beans of its own. */
+/** Registers a scope in which each thread has its own beans. */
 @Configuration(proxyBeanMethods = false)
 class Scopes {
 

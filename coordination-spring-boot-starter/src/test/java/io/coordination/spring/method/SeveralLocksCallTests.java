@@ -38,7 +38,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 import reactor.core.Disposable;
 import reactor.core.publisher.Mono;
 
-/** Each kind of method under several locks. */
+/** Tests each kind of method with several locks. */
 class SeveralLocksCallTests {
     private static final Resource A = Resource.of("account", "a");
     private static final Resource B = Resource.of("account", "b");
@@ -122,7 +122,7 @@ class SeveralLocksCallTests {
         run((bank, locks) -> {
             Lease audit = locks.acquireAsync(AUDIT, LockOptions.defaults()).join();
             assertThat(bank.audited()).isEmpty();
-            assertThat(held(locks)).as("no minimum hold of the account").containsExactly(AUDIT);
+            assertThat(held(locks)).as("the account's minimum hold must not apply").containsExactly(AUDIT);
             audit.close();
 
             Lease account = locks.acquireAsync(A, LockOptions.defaults()).join();

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.core.annotation.AliasFor;
 
-/** The ways to declare several locks, and the resources that a call then has. */
+/** Tests the ways to declare several locks, and the resources that a call locks as a result. */
 @Tag("aop")
 class SeveralLocksDeclarationTests {
 
@@ -54,7 +54,7 @@ class SeveralLocksDeclarationTests {
             Bank bank = app.getBean(Bank.class);
             Map<Object, String> refusals = Map.of(
                     List.of(), "has no elements for this call of",
-                    Arrays.asList("a", null), "has an element that is null",
+                    Arrays.asList("a", null), "has a null element",
                     List.of("a", " "), "is blank",
                     List.of(List.of("a")), "not a single value",
                     IntStream.rangeClosed(0, 1_000).toArray(), "at most 1000 different resources");
@@ -221,7 +221,7 @@ class SeveralLocksDeclarationTests {
 
         @WithLock("first")
         @WithLock("second")
-        @SuppressWarnings("UnusedMethod") // the start finds it
+        @SuppressWarnings("UnusedMethod") // found by the startup validation
         private void hidden() {}
     }
 }

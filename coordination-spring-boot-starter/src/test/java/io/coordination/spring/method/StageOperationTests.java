@@ -81,15 +81,15 @@ class StageOperationTests {
     void cancellingTheResultCancelsTheOperationWhichIsUndoneAfterTheWorkHasEnded() {
         run((jobs, executor) -> {
             CompletableFuture<String> result = jobs.future(() -> {
-                executor.current().orElseThrow().onCancel(() -> jobs.notes().add("told to end"));
+                executor.current().orElseThrow().onCancel(() -> jobs.notes().add("cancel requested"));
                 return work;
             });
             assertThat(result.cancel(true)).isTrue();
             assertThatThrownBy(result::get).isInstanceOf(OperationCancelledException.class);
-            await().untilAsserted(() -> assertThat(jobs.notes()).containsExactly("told to end"));
+            await().untilAsserted(() -> assertThat(jobs.notes()).containsExactly("cancel requested"));
             assertThat(executor.counts().running()).isEqualTo(1);
             work.complete("late");
-            await().untilAsserted(() -> assertThat(jobs.notes()).containsExactly("told to end", "undone"));
+            await().untilAsserted(() -> assertThat(jobs.notes()).containsExactly("cancel requested", "undone"));
         });
     }
 

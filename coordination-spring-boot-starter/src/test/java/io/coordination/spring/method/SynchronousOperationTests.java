@@ -328,7 +328,7 @@ class SynchronousOperationTests {
         }
     }
 
-    // Public for a proxy of interfaces.
+    // Public, as required for a JDK proxy
     public interface Service {
 
         @AtomicOperation("Service.serve")

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What a thread has around it, as the user of Spring Security, and where the code of an operation finds it. */
+/** Verifies that thread-local context, such as the Spring Security user, is available to the code of an operation. */
 class ThreadContextTests {
 
     private static final String KEY = "user of this test";

@@ -191,12 +191,15 @@ class TransactionTests {
         return new TransactionTemplate(app.getBean(PlatformTransactionManager.class));
     }
 
-    /** Registers the advice of transactions before ours: with equal orders it would be the outer one. */
+    /**
+     * Registers the transaction advice before the lock advice, so that it would be the outer advice if their orders
+     * were equal.
+     */
     @Configuration(proxyBeanMethods = false)
     @EnableTransactionManagement
     static class TransactionsFirst {}
 
-    /** Asked for the key, just before the lock is taken. */
+    /** Called to evaluate the key, just before the lock is acquired. */
     @Component("probe")
     static class Probe {
 
@@ -229,7 +232,7 @@ class TransactionTests {
             andThen.run();
         }
 
-        // Outlives the loss of every other lease.
+        // This lease is long enough to survive the time jump that expires the other leases
         @WithLock(name = "long", lease = "300d", maximumHold = "300d")
         @Transactional
         public void sellForLong(Runnable andThen) {

@@ -31,7 +31,7 @@ import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Scope;
 import org.springframework.context.annotation.ScopedProxyMode;
 
-/** Each annotation works in the same way, whatever kind of proxy a bean has. */
+/** Verifies that each annotation behaves the same for every kind of proxy. */
 @Tag("aop")
 class WaysOfProxyingTests {
 
@@ -86,7 +86,7 @@ class WaysOfProxyingTests {
                                     "lock 8 under \"order\" [8]",
                                     "operate 9 in pay:9",
                                     "lead 10 under \"leader\" [tills]",
-                                    "hear 12"));
+                                    "receive 12"));
                 });
     }
 
@@ -122,7 +122,7 @@ class WaysOfProxyingTests {
         void hear(Order order);
     }
 
-    /** Remembers what was called, and under what. */
+    /** Records each call, with the lock and operation under which it ran. */
     static class Calls {
 
         final List<String> all = new CopyOnWriteArrayList<>();
@@ -170,7 +170,7 @@ class WaysOfProxyingTests {
 
         @CausalListener("orders")
         public void hear(Order order) {
-            calls.add("hear", order);
+            calls.add("receive", order);
         }
     }
 
@@ -210,7 +210,7 @@ class WaysOfProxyingTests {
         @Override
         @CausalListener("orders")
         public void hear(Order order) {
-            calls.add("hear", order);
+            calls.add("receive", order);
         }
     }
 
@@ -247,7 +247,7 @@ class WaysOfProxyingTests {
 
         @Override
         public void hear(Order order) {
-            calls.add("hear", order);
+            calls.add("receive", order);
         }
     }
 
@@ -273,7 +273,7 @@ class WaysOfProxyingTests {
         }
     }
 
-    /** As the clients of HTTP interfaces are made. */
+    /** Creates a client in the same way as Spring's HTTP interface clients. */
     @Configuration(proxyBeanMethods = false)
     static class SpringClient {
 
@@ -287,7 +287,7 @@ class WaysOfProxyingTests {
         }
     }
 
-    /** As many other libraries make clients. */
+    /** Creates a client with a plain JDK proxy, as many other libraries do. */
     @Configuration(proxyBeanMethods = false)
     static class JdkClient {
 
