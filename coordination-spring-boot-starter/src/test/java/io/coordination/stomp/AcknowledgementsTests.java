@@ -7,7 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A client of STOMP 1.2 may acknowledge any message, and with it the earlier ones of its subscription. */
+/** A STOMP 1.2 client may acknowledge any message, which also acknowledges the earlier messages of its subscription. */
 class AcknowledgementsTests {
 
     private static final String ALL = "SUBSCRIBE\nid:0\ndestination:/coordination/*\nack:client\nreceipt:s\n\n\0";
@@ -52,7 +52,7 @@ class AcknowledgementsTests {
 
             assertThat(acknowledged(client, end, empty)).isEmpty();
             assertThat(acknowledged(client, end, bundle)).containsExactly(new Frame.Acknowledged(1));
-            // The same acknowledgement as an entry of a bundle
+            // The same acknowledgement, sent as an entry of a bundle
             client.send("SEND\ndestination:" + Bundle.DESTINATION + "\nreceipt:r\n\n\2\1\0")
                     .next();
             assertThat(end.received).containsExactly(new Frame.Acknowledged(1));
@@ -64,7 +64,7 @@ class AcknowledgementsTests {
         return client.next().headers().get("ack");
     }
 
-    /** Acknowledges these ids, and returns the frames that the link gets. */
+    /** Acknowledges the given ids, and returns the frames that the link receives. */
     private static List<Frame> acknowledged(RawClient client, TestEnd end, String... ids) {
         end.received.clear();
         for (String id : ids) {

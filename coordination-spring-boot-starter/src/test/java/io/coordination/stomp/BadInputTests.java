@@ -28,7 +28,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
-/** What a hub meets on an open port: it refuses, counts, logs no stack traces, and serves the others. */
+/**
+ * Tests the invalid input that a hub may receive on an open port. The hub must refuse and count it, log no stack
+ * traces, and keep serving other clients.
+ */
 @ExtendWith(OutputCaptureExtension.class)
 class BadInputTests {
 
@@ -175,7 +178,7 @@ class BadInputTests {
                 OutputStream out = socket.getOutputStream();
                 out.write(garbage);
                 out.flush();
-                assertThat(hub.nextEnd().end()).startsWith("the other end breaks the rules of WebSockets");
+                assertThat(hub.nextEnd().end()).startsWith("the other end violated the WebSocket protocol");
             }
         }
     }

@@ -8,7 +8,7 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.nio.ByteBuffer;
 
-/** A client on loopback that sends any bytes. Each character of its strings is one byte. */
+/** A loopback client that sends arbitrary bytes. Each character of its strings represents one byte. */
 final class BareClient implements AutoCloseable {
 
     static final String UPGRADE =
@@ -24,11 +24,11 @@ final class BareClient implements AutoCloseable {
         try {
             socket.getOutputStream().write(input.getBytes(ISO_8859_1));
         } catch (SocketException reset) {
-            // The hub has refused the first part
+            // The hub has already refused the first part of the input
         }
     }
 
-    /** Sends the input and its end, and returns all that the hub answers. */
+    /** Sends the input, shuts down the output, and returns the hub's complete response. */
     static String answerTo(int port, String input) throws IOException {
         try (BareClient client = new BareClient(port, input)) {
             try {
@@ -40,12 +40,12 @@ final class BareClient implements AutoCloseable {
         }
     }
 
-    /** A binary message with a mask of zeros. */
+    /** Returns a binary message with an all-zero mask. */
     static String message(String payload) {
         return frame(0x82, payload);
     }
 
-    /** A frame of WebSocket with this first byte, and a mask of zeros. */
+    /** Returns a WebSocket frame with the given first byte and an all-zero mask. */
     static String frame(int first, String payload) {
         ByteBuffer head = ByteBuffer.allocate(14).put((byte) first);
         if (payload.length() < 126) {
@@ -67,7 +67,7 @@ final class BareClient implements AutoCloseable {
                 answer.append(new String(bytes, 0, count, ISO_8859_1));
             }
         } catch (SocketException reset) {
-            // The hub has closed it before it has read all
+            // The hub closed the connection before reading all input
         }
         return answer.toString();
     }

@@ -8,7 +8,7 @@ import java.net.URI;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** A transport whose pipes a test can close behind the back of their links. */
+/** A transport whose pipes a test can close without going through their links. */
 final class BreakableTransport implements Transport {
 
     private final Transport transport;

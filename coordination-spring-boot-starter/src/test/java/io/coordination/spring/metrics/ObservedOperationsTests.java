@@ -77,7 +77,7 @@ class ObservedOperationsTests {
 
     @Test
     void theOneThatGaveAnOperationIsItsParentOnAnotherThread() {
-        // First, because a registry without a handler starts no real observation
+        // Create the executor first, because a registry without a handler starts only no-op observations
         AtomicOperationExecutor operations = operations();
         Observation request = Observation.start("request", observations);
         try (Observation.Scope scope = request.openScope()) {

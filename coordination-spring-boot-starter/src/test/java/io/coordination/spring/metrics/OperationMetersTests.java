@@ -255,7 +255,7 @@ class OperationMetersTests {
                 Instant.EPOCH);
     }
 
-    /** Zero where there is no such timer yet. */
+    /** Returns the count of the operation timer, or zero if it does not exist yet. */
     private long timed(String priority, String outcome, String error) {
         return registry
                 .find("coordination.operation")
@@ -272,7 +272,7 @@ class OperationMetersTests {
                 .timer();
     }
 
-    /** Zero where there is no such timer yet. */
+    /** Returns the count of the rollback timer, or zero if it does not exist yet. */
     private long rollbacks(String outcome) {
         return registry
                 .find("coordination.operation.rollback")

@@ -65,7 +65,7 @@ class QuantitiesTests {
     void refusesADurationWithoutAUnit() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Quantities.duration("10 "))
-                .withMessageEndingWith("has no unit. Write 10s, or 10ms if that is meant.");
+                .withMessageEndingWith("has no unit. Write 10s, or 10ms if you mean milliseconds.");
     }
 
     @ParameterizedTest

@@ -44,11 +44,11 @@ import org.springframework.web.socket.config.annotation.WebSocketMessageBrokerCo
 import org.springframework.web.socket.config.annotation.WebSocketTransportRegistration;
 import org.springframework.web.socket.messaging.WebSocketStompClient;
 
-/** Instances of an application with a simple broker, and STOMP clients. They end with each test. */
+/** Instances of an application with a simple broker, and their STOMP clients. They are closed after each test. */
 final class Chats implements AfterEachCallback {
     private static final String PROBE = "probe";
 
-    /** How the instances find and reach each other. */
+    /** How the instances discover and reach each other. */
     enum Links {
         DIRECT,
         THROUGH_STORE,
@@ -66,7 +66,7 @@ final class Chats implements AfterEachCallback {
         client.setMessageConverter(new StringMessageConverter());
     }
 
-    /** @param beans a further source of the application; {@code Object} for none */
+    /** @param beans an additional configuration source for the application, or {@code Object} for none */
     ConfigurableApplicationContext start(String node, Links links, Class<?> beans, String... properties) {
         ConfigurableApplicationContext instance = new SpringApplicationBuilder(Chat.class, beans)
                 .properties(
@@ -128,7 +128,7 @@ final class Chats implements AfterEachCallback {
     }
 
     static final class Browser extends StompSessionHandlerAdapter {
-        /** The texts of all frames except probes. */
+        /** The payloads of all frames except probes. */
         final List<String> heard = new CopyOnWriteArrayList<>();
 
         final Set<String> headerNames = ConcurrentHashMap.newKeySet();
@@ -144,7 +144,7 @@ final class Chats implements AfterEachCallback {
             return this;
         }
 
-        /** Sends probes until one arrives. All earlier frames of that instance have arrived then. */
+        /** Sends probes until one arrives, which proves that all earlier frames from that instance have arrived. */
         void awaitProbe(ConfigurableApplicationContext sender, String destination) {
             String probe = PROBE + UUID.randomUUID();
             eventually(() -> {

@@ -27,7 +27,7 @@ import org.springframework.web.socket.messaging.SessionDisconnectEvent;
 class LastFramesTests {
     private static final int SESSIONS = 30;
 
-    /** All frames together are seven times the window of a link. */
+    /** The frames add up to seven times the window of a link. */
     private static final int FRAMES_OF_SESSION = 15;
 
     private static final String PADDING = " ".repeat(4_000);
@@ -93,7 +93,7 @@ class LastFramesTests {
         @Async
         @EventListener
         public void announce(SessionDisconnectEvent event) throws InterruptedException {
-            // Slow work that ends early if the stop goes on without it
+            // Simulate slow work, which ends early if the shutdown proceeds without waiting for it
             CountDownLatch unlinked = new CountDownLatch(1);
             var unused = context.getBean(Channel.class).watch(change -> unlinked.countDown());
             boolean unusedResult = unlinked.await(500, TimeUnit.MILLISECONDS);

@@ -23,7 +23,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.Environment;
 import org.springframework.messaging.simp.SimpMessagingTemplate;
 
-/** Two instances run the same listeners, which send to a browser of the first. */
+/** Two instances run the same listeners, which send to a browser connected to the first instance. */
 @ExtendWith(OutputCaptureExtension.class)
 class ListenerFramesTests {
     private static final String DURABLE = "coordination.messages.topics.orders.publish=durable";

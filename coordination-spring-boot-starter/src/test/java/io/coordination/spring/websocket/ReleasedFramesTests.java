@@ -34,7 +34,10 @@ import org.springframework.util.MimeTypeUtils;
 import org.springframework.web.socket.messaging.DefaultSimpUserRegistry;
 import org.springframework.web.socket.messaging.SessionConnectedEvent;
 
-/** Frames and subscriptions of browsers, as instances of release 0.2 send them to each other. These bytes never change. */
+/**
+ * Browser frames and subscriptions in the form in which instances of version 0.2 exchange them. These bytes must never
+ * change.
+ */
 @Timeout(60)
 class ReleasedFramesTests {
 
@@ -79,7 +82,7 @@ class ReleasedFramesTests {
     @Test
     void aLargeFrameIsWrittenAndReadInParts() throws Exception {
         byte[] payload = new byte[61_440];
-        // Number of the frame, its length, length of the part; the frame begins with the length of its payload
+        // Frame number, frame length and part length, followed by the frame, which starts with its payload length
         List<String> released =
                 List.of("01" + "83e003" + "80e003" + "80e003" + "00".repeat(61_437), "01" + "83e003" + "03" + "000000");
         frames.start();
@@ -119,7 +122,7 @@ class ReleasedFramesTests {
         subscriptions.unsubscribed("s1", "0");
         assertThat(link.next(SUBSCRIPTIONS)).isEqualTo(withoutDestination);
 
-        // The last batch repeats a number, which is a gap for the receiver
+        // The last batch repeats a number, which the receiver treats as a gap
         for (String batch : List.of(nothingYet, destination, session, subscriptionOfSession, withoutDestination)) {
             link.deliver(SUBSCRIPTIONS, batch);
         }
@@ -135,7 +138,7 @@ class ReleasedFramesTests {
         return new Member(OTHER.nodeId(), process, state, null, null, null, null, null);
     }
 
-    /** The end of the released instance, in hexadecimal. */
+    /** A channel to an instance of the released version, which exchanges messages as hexadecimal strings. */
     private static final class Link implements Channel {
 
         private final Map<String, Receiver> receivers = new HashMap<>();

@@ -90,7 +90,7 @@ class ReplicatedSetTests {
         }
     }
 
-    /** Eleven of these facts fill a batch, so with 22 the last batch of facts is full. */
+    /** Eleven of these facts fill a batch, so with 22 facts the last batch is exactly full. */
     @ParameterizedTest
     @ValueSource(ints = {0, 22, 23})
     void aProcessHasAllFactsAfterTheLastBatchAndKeepsThemWhileTheyComeAgain(int count)

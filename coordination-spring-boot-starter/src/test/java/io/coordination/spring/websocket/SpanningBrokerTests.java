@@ -36,7 +36,10 @@ import org.springframework.web.socket.config.annotation.WebSocketMessageBrokerCo
 import org.springframework.web.socket.messaging.SessionDisconnectEvent;
 import org.springframework.web.socket.messaging.WebSocketStompClient;
 
-/** The simple brokers of two listed instances act as one. {@code ChatTests} has all features, with copies and a browser. */
+/**
+ * Verifies that the simple brokers of two listed instances act as one. {@code ChatTests} covers all features, with
+ * discovered instances and a browser.
+ */
 class SpanningBrokerTests {
 
     private final List<String> members = Stream.of("a", "b")
@@ -59,7 +62,7 @@ class SpanningBrokerTests {
             session.subscribe("/user/queue/notes", listener);
             SimpMessagingTemplate template = a.getBean(SimpMessagingTemplate.class);
 
-            // Frames are not forwarded until the subscriptions are known there
+            // Frames are not forwarded until the sending instance knows the subscriptions
             Awaitility.await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
                 template.convertAndSend("/topic/seats", "sold");
                 template.convertAndSendToUser("bob", "/queue/notes", "for bob");

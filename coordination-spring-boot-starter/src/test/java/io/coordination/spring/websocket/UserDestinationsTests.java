@@ -14,7 +14,10 @@ class UserDestinationsTests {
     @RegisterExtension
     final Chats chats = new Chats();
 
-    /** The broker sees the destination of the browser and Spring's translation in any order, so one user could be lucky. */
+    /**
+     * The broker sees the browser's destination and Spring's translation of it in any order, so a test with a single
+     * user could pass by chance.
+     */
     @ParameterizedTest
     @CsvSource({"/user,/,/queue/notes,false", "/private/,.,/notes.new,true"})
     void aBrokerWithoutPrefixesReachesTheUsersOfAnotherInstance(
