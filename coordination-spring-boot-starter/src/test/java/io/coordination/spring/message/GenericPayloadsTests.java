@@ -52,7 +52,7 @@ class GenericPayloadsTests {
         return Generation.JACKSON_3;
     }
 
-    static Stream<Arguments> alternatives() {
+    static Stream<Arguments> subtypes() {
         return Stream.of(
                 Arguments.of(Payment.class, new Card("17")),
                 Arguments.of(Card.class, new Card("17")),
@@ -69,7 +69,7 @@ class GenericPayloadsTests {
     }
 
     @ParameterizedTest
-    @MethodSource("alternatives")
+    @MethodSource("subtypes")
     void everyHolderIsReadAsItWasPublished(Class<?> declared, Object value) throws Exception {
         Held alone = new Held(value, declared);
         for (Held outer : alone.inEveryHolder()) {
@@ -129,7 +129,7 @@ class GenericPayloadsTests {
                 .isEqualTo("{\"body\":{\"@type\":\"plain\",\"number\":1}}");
     }
 
-    static Stream<Object> payloadsThatNeedNoFurtherId() {
+    static Stream<Object> payloadsWithoutExtraTypeId() {
         InObject value = new InObject.One(1);
         return Stream.of(
                 value,
@@ -148,7 +148,7 @@ class GenericPayloadsTests {
     }
 
     @ParameterizedTest
-    @MethodSource("payloadsThatNeedNoFurtherId")
+    @MethodSource("payloadsWithoutExtraTypeId")
     void otherPayloadsAreWrittenAsByThePlainMapper(Object payload) throws Exception {
         assertThat(json(payload)).isEqualTo(plainJson(payload));
     }
