@@ -73,7 +73,7 @@ class OperationValidatorTests {
 
     @Test
     void severalExecutorsOfWhichNoneIsPrimaryAreNamed() {
-        ApplicationContextRunner context = OperationContexts.with(Fine.class)
+        ApplicationContextRunner context = OperationContexts.with(ValidOperation.class)
                 .withBean("imports", AtomicOperationExecutor.class, AtomicOperationExecutor::create);
         assertProblems(
                 context.withBean("exports", AtomicOperationExecutor.class, AtomicOperationExecutor::create),
@@ -84,10 +84,10 @@ class OperationValidatorTests {
                         AtomicOperationExecutor::create,
                         definition -> definition.setPrimary(true))
                 .run(started ->
-                        assertThat(started.getBean(Fine.class).operation()).isEqualTo("done"));
+                        assertThat(started.getBean(ValidOperation.class).operation()).isEqualTo("done"));
     }
 
-    static class Fine {
+    static class ValidOperation {
         @AtomicOperation
         String operation() {
             return "done";
