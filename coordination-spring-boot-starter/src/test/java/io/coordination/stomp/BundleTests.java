@@ -28,11 +28,11 @@ class BundleTests {
     private static final Destination LEASES = new Destination("leases");
     private static final Destination MESSAGES = new Destination("messages");
 
-    /** What instances of release 0.2 say to each other: it does not change. */
-    private static final String GOLDEN = "0207" // all up to 7 are taken
-            + "00066c656173657302686f" // control for "leases"
-            + "0101086d65737361676573026162" // data 1 for "messages"
-            + "01ac02000163"; // data 300 for the same
+    /** The bytes that instances of release 0.2 exchange. They must not change. */
+    private static final String GOLDEN = "0207" // acknowledges all messages up to 7
+            + "00066c656173657302686f" // control message for "leases"
+            + "0101086d65737361676573026162" // data message 1 for "messages"
+            + "01ac02000163"; // data message 300 for the same destination
 
     private static final List<Frame> FRAMES = List.of(
             new Acknowledged(7),
@@ -82,7 +82,7 @@ class BundleTests {
         assertThat(atDialer.frames).endsWith(FRAMES.toArray(Frame[]::new));
         assertThat(atHub.frames).endsWith(FRAMES.toArray(Frame[]::new));
 
-        // The bundles of release 0.2 have no ack header
+        // Bundles from release 0.2 have no ack header
         atDialer.frames.clear();
         atDialer.read(fromHub.replace("ack:2/300\n", "").getBytes(StandardCharsets.ISO_8859_1));
         assertThat(atDialer.frames).isEqualTo(FRAMES);
@@ -105,7 +105,7 @@ class BundleTests {
         }
     }
 
-    /** By the bundles and frames that a dialer says to a hub. */
+    /** Sends the frames from a dialer to a hub, as bundles and single frames, and returns what the hub receives. */
     private static List<Frame> arrived(List<Frame> frames) throws BadInputException {
         DialerConversation dialer = new DialerConversation("localhost");
         dialer.receive(StompFrame.of(StompCommand.RECEIPT).with("receipt-id", "proof"), new Hearing(dialer));
@@ -147,10 +147,10 @@ class BundleTests {
     @ParameterizedTest(name = "{0}: {1}")
     @CsvSource({
         "0100086d6573736167657300, data without a number",
-        "0000, no destination at all",
-        "000141, no name of a destination",
-        "03, another kind",
-        "00066c656173657305, bytes that are missing",
+        "0000, missing destination",
+        "000141, invalid destination name",
+        "03, unknown kind",
+        "00066c656173657305, truncated body",
     })
     void whatIsNoBundleIsRefused(String bytes, String why) {
         assertThatThrownBy(() -> Bundle.read(Body.of(HexFormat.of().parseHex(bytes))))

@@ -29,7 +29,7 @@ import java.util.function.Consumer;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.ssl.SslBundle;
 
-/** A process with only a channel and its port, and with little memory. It exits when it runs out of heap. */
+/** A process with a small heap that runs only a channel and its port. It exits when it runs out of heap. */
 final class CappedHub implements AutoCloseable {
 
     private static final String ANSWER = "answer ";
@@ -39,12 +39,20 @@ final class CappedHub implements AutoCloseable {
     private final Process process;
     private final BufferedReader output;
 
-    /** @param keyStore none, or the file of the certificate that the hub shows and trusts */
+    /**
+     * Starts a hub process.
+     *
+     * @param keyStore empty, or the file of the certificate that the hub presents and trusts
+     */
     CappedHub(int heapMebibytes, String... keyStore) throws IOException {
         this(heapMebibytes, CappedHub.class, keyStore);
     }
 
-    /** @param main calls {@link #serve} */
+    /**
+     * Starts a process with the given main class.
+     *
+     * @param main a class whose main method calls {@link #serve}
+     */
     CappedHub(int heapMebibytes, Class<?> main, String... arguments) throws IOException {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -69,7 +77,7 @@ final class CappedHub implements AutoCloseable {
         return nextAnswer();
     }
 
-    /** Gives the process a line of input. */
+    /** Sends a line to the standard input of the process. */
     void send(String line) throws IOException {
         process.outputWriter().append(line).append('\n').flush();
     }
@@ -77,7 +85,7 @@ final class CappedHub implements AutoCloseable {
     private long nextAnswer() throws IOException {
         while (true) {
             String line = output.readLine();
-            assertThat(line).as("the output of a hub that has logged %s", log).isNotNull();
+            assertThat(line).as("the next output line of the hub, whose log so far is %s", log).isNotNull();
             if (line.startsWith(ANSWER)) {
                 return Long.parseLong(line.substring(ANSWER.length()));
             }
@@ -109,7 +117,7 @@ final class CappedHub implements AutoCloseable {
         serve(transport.port(), line -> {});
     }
 
-    /** Answers each empty line with the memory in use, and passes on the others. */
+    /** Responds to each empty line with the memory in use, and passes all other lines to the consumer. */
     static void serve(int port, Consumer<String> lines) throws IOException {
         ((Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME)).setLevel(Level.INFO);
         System.out.println(ANSWER + port);

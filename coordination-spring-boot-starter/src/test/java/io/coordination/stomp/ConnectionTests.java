@@ -18,7 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Writes over a real socket whose other end reads when the test wants. */
+/** Tests writes over a real socket whose remote end reads only when the test decides. */
 class ConnectionTests {
 
     private static final int LARGE = 1 << 20;

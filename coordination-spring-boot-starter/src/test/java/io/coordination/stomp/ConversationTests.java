@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Both conversations against each other, without a socket: what one says, the other hears. */
+/** Connects both conversations without a socket, so that each receives what the other sends. */
 class ConversationTests {
 
     private static final String NASTY = "a:b\\c%41+ \u00fc\u20ac\ud83d\ude00 &=\"';,/ \\n";

@@ -25,7 +25,10 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-/** As {@link MemoryBoundTests}, for a copy. The client has read the store, and begins handshakes in the name of a registered copy. */
+/**
+ * Like {@link MemoryBoundTests}, for a discovered instance. The client has read the store, and starts handshakes under
+ * the name of a registered instance.
+ */
 class CopyMemoryBoundTests {
     private static final int HANDSHAKE_BYTES = 128 << 10;
     private static final int STORE_BYTES = 10 << 20;
@@ -75,7 +78,10 @@ class CopyMemoryBoundTests {
         return BareClient.UPGRADE + BareClient.message(frames.toString());
     }
 
-    /** Each pipe begins a handshake, and then a message that never ends. Together they send more than the heap. */
+    /**
+     * Each pipe starts a handshake, followed by a message that never ends. Together they send more data than the heap
+     * can hold.
+     */
     private static long retainedAfterPackets(CappedHub copy, String hello) throws IOException {
         byte[] first = FrameBytes.write(List.of(
                 new Frame.Hello(Greeting.of(GREETING)),
@@ -97,7 +103,7 @@ class CopyMemoryBoundTests {
         return maximum;
     }
 
-    /** A copy whose mailbox is its input. */
+    /** An instance whose mailbox is its standard input. */
     static final class Copy implements Registry, Mailbox {
         private Consumer<String> receiver;
 

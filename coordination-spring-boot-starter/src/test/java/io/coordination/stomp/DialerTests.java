@@ -31,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The dialer against the hub, both real, and against what is no hub. */
+/** Tests a real dialer against a real hub, and against servers that are not hubs. */
 class DialerTests {
 
     private final StompTransport dialer =
@@ -80,7 +80,9 @@ class DialerTests {
         }
     }
 
-    /** The hub of the test answers pings and data by itself: those answers are told apart by what they say. */
+    /**
+     * The test hub automatically replies to pings and data. Those replies are recognized by their content, and skipped.
+     */
     private static Frame nextButAnswers(TestEnd end) {
         while (true) {
             Frame next = end.next();
@@ -155,13 +157,13 @@ class DialerTests {
             TestEnd there = hub.nextEnd();
             here.pipe().close();
             here.pipe().close();
-            assertThat(here.end()).isEqualTo("closed here");
+            assertThat(here.end()).isEqualTo("closed locally");
             assertThat(there.end()).isEqualTo("the other end closed it");
 
             TestEnd second = accepted(hub);
             TestEnd secondThere = hub.nextEnd();
             secondThere.pipe().close();
-            assertThat(secondThere.end()).isEqualTo("closed here");
+            assertThat(secondThere.end()).isEqualTo("closed locally");
             assertThat(second.end()).isEqualTo("the other end closed it");
 
             assertThat(List.of(here, there, second, secondThere))
@@ -205,8 +207,8 @@ class DialerTests {
         try (TestHub hub = TestHub.trusting()) {
             TestEnd here = accepted(hub);
             here.pipe().write(List.of(new Frame.Accepted()), () -> {});
-            assertThat(here.end()).contains("never says Accepted");
-            assertThat(hub.nextEnd().end()).contains("never says Accepted");
+            assertThat(here.end()).contains("must not send Accepted");
+            assertThat(hub.nextEnd().end()).contains("must not send Accepted");
         }
     }
 
@@ -219,7 +221,7 @@ class DialerTests {
         hub.close();
         assertThat(there.end.isDone()).isTrue();
         here.end();
-        assertThat(dial(hub.door()).end()).contains("nothing listens at");
+        assertThat(dial(hub.door()).end()).contains("nothing is listening at");
     }
 
     @Test
@@ -227,7 +229,7 @@ class DialerTests {
         try (TestHub hub = TestHub.trusting()) {
             TestEnd here = accepted(hub);
             dialer.close();
-            assertThat(here.end()).isEqualTo("closed here");
+            assertThat(here.end()).isEqualTo("closed locally");
             assertThat(hub.nextEnd().end()).isEqualTo("the other end closed it");
             assertThat(dial(hub.address()).end()).contains("transport is closed");
         }
@@ -238,7 +240,7 @@ class DialerTests {
         try (TestHub hub = TestHub.trusting()) {
             TestEnd end = dial(hub.address().resolve("/elsewhere"));
             assertThat(end.end())
-                    .contains("/elsewhere answered 404: no hub is there")
+                    .contains("/elsewhere responded with 404: there is no hub at this address")
                     .contains("coordination.peers.port");
             assertThat(Dialer.target(URI.create("ws://h:1"))).hasToString("ws://h:1/coordination");
             assertThat(Dialer.target(URI.create("wss://[::1]:2/"))).hasToString("wss://[::1]:2/coordination");
@@ -253,8 +255,8 @@ class DialerTests {
             free = taken.getLocalPort();
         }
         assertThat(dial(URI.create("ws://localhost:" + free)).end())
-                .contains("nothing listens at ws://localhost:" + free)
-                .contains("check that the instance runs");
+                .contains("nothing is listening at ws://localhost:" + free)
+                .contains("check that the instance is running");
         assertThat(dial(URI.create("ws://no-such-host.invalid:7000")).end())
                 .contains("there is no host named no-such-host.invalid");
     }
@@ -262,18 +264,18 @@ class DialerTests {
     @ParameterizedTest
     @ValueSource(strings = {"http://localhost:1", "localhost:7000", "ws:///x", "ws://under_score:70000000", "x"})
     void whatIsNoAddressIsExplained(String address) {
-        assertThat(dial(URI.create(address)).end()).contains("it has the form ws://host:port");
+        assertThat(dial(URI.create(address)).end()).contains("it must have the form ws://host:port");
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            HTTP/1.1 401 No                     | wants credentials
-            HTTP/1.1 403 No                     | wants credentials
-            HTTP/1.1 404 No                     | no hub is there
-            HTTP/1.1 503 No                     | as many links as it takes
-            HTTP/1.1 200 OK                     | answered 200 instead of a WebSocket
-            HTTP/1.1 302 Away                   | answered 302 instead of a WebSocket
-            SSH-2.0-OpenSSH_9.2                 | does not answer as a hub
+            HTTP/1.1 401 No                     | requires credentials
+            HTTP/1.1 403 No                     | requires credentials
+            HTTP/1.1 404 No                     | there is no hub at this address
+            HTTP/1.1 503 No                     | reached its maximum number of links
+            HTTP/1.1 200 OK                     | responded with 200 instead of a WebSocket
+            HTTP/1.1 302 Away                   | responded with 302 instead of a WebSocket
+            SSH-2.0-OpenSSH_9.2                 | did not respond like a hub
             """)
     void whatIsNoHubIsExplained(String statusLine, String words) throws IOException {
         try (ServerSocket server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
@@ -305,7 +307,7 @@ class DialerTests {
                 String answer = "HTTP/1.1 101 Switching Protocols\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n"
                         + "Sec-WebSocket-Accept: " + Base64.getEncoder().encodeToString(digest) + "\r\n\r\n";
                 socket.getOutputStream().write(answer.getBytes(StandardCharsets.US_ASCII));
-                assertThat(end.end()).contains("is a WebSocket, but not of STOMP 1.2");
+                assertThat(end.end()).contains("is a WebSocket endpoint, but does not support STOMP 1.2");
                 assertThat(end.told).hasValue(1);
             }
         }
@@ -317,11 +319,11 @@ class DialerTests {
             Thread rude = new Thread(() -> hangUp(server));
             rude.start();
             TestEnd end = dial(URI.create("ws://localhost:" + server.getLocalPort()));
-            assertThat(end.end()).contains("does not answer as a hub");
+            assertThat(end.end()).contains("did not respond like a hub");
         }
     }
 
-    /** The JDK tries again. */
+    /** Closes every connection, because the JDK retries. */
     private static void hangUp(ServerSocket server) {
         try {
             while (true) {
@@ -337,10 +339,10 @@ class DialerTests {
         try (ServerSocket server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
             TestEnd end = dial(URI.create("ws://localhost:" + server.getLocalPort()));
             try (Socket silent = server.accept()) {
-                assertThat(end.end()).contains("did not answer within 5 s");
+                assertThat(end.end()).contains("did not respond within 5 s");
                 silent.setSoTimeout(20_000);
                 assertThat(silent.getInputStream().readAllBytes())
-                        .as("all that came before the dialer closed the socket")
+                        .as("all data received before the dialer closed the socket")
                         .asString(StandardCharsets.US_ASCII)
                         .startsWith("GET /coordination ");
             }

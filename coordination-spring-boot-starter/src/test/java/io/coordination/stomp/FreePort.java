@@ -2,7 +2,7 @@ package io.coordination.stomp;
 
 import io.coordination.test.network.Ports;
 
-/** Ports of this machine for this JVM, each given once: an instance that restarts finds its port free. */
+/** Hands out local ports to this JVM, each only once, so that a restarting instance finds its port free. */
 public final class FreePort {
 
     private static final Ports PORTS = new Ports(ProcessHandle.current().pid());

@@ -28,9 +28,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Bad input, a lot of it, against the reading of both ends. Each input is read at once and again in pieces; both have to come to
- * the same, nothing may be thrown, and no more memory may be retained than is allowed. With {@code -Dcoordination.fuzz.inputs=1000000} for
- * longer, {@code -Dcoordination.fuzz.seed=N} for others.
+ * Feeds large amounts of malformed input to the readers of both ends. Each input is read in one piece and again in
+ * several pieces. Both must produce the same events, no exception may be thrown, and the retained memory must stay
+ * within its limit. Use {@code -Dcoordination.fuzz.inputs=1000000} for a longer run, and
+ * {@code -Dcoordination.fuzz.seed=N} for different inputs.
  */
 class FuzzTests {
 
@@ -48,7 +49,7 @@ class FuzzTests {
     private final List<byte[]> corpus = NastyFrames.all();
     private final Map<String, Integer> census = new TreeMap<>();
 
-    /** Everything that one reading came to. */
+    /** Reads input, and records all resulting events. */
     private static final class Reading implements Conversation.Listener {
 
         final List<Object> events = new ArrayList<>();
@@ -68,14 +69,14 @@ class FuzzTests {
         }
 
         void checkRetainedMemory() {
-            // The buffer for the longest frame is a power of two
+            // The size of the buffer for the largest frame is a power of two
             int frame = conversation.isAccepted() ? 3 * Limits.BODY_BYTES : 2 * Limits.BYTES_BEFORE_ACCEPTANCE;
             assertThat(Reachable.from(reader, this).bytes()).isLessThan(frame + SMALL_OBJECTS_BYTES);
         }
 
         @Override
         public void malformed(Cause cause, String reason) {
-            assertThat(deaf).as("complaints after the one that ended it").isFalse();
+            assertThat(deaf).as("an error was reported after a fatal error").isFalse();
             assertThat(reason).isNotBlank().hasSizeLessThan(600);
             assertThat(reason).isEqualTo(LogText.of(reason));
             deaf = cause != Cause.DESTINATION;
@@ -159,8 +160,8 @@ class FuzzTests {
                         "Input " + i + " of seed " + SEED + ": " + new String(input, StandardCharsets.ISO_8859_1), e);
             }
         }
-        LOG.info("{} inputs came to {}", INPUTS, census);
-        // A fuzzing that only ever fails at the first byte finds nothing
+        LOG.info("{} inputs produced {}", INPUTS, census);
+        // Fuzzing that always fails at the first byte would find nothing
         assertThat(census.keySet()).contains("Message", "Hello", "Refused", "Acknowledged", "Ping", "Pong", "Welcome");
         assertThat(census.keySet()).contains("MALFORMED", "TOO_LARGE", "TOO_MANY", "DESTINATION", "VERSION");
     }
@@ -177,7 +178,7 @@ class FuzzTests {
                 for (int i = 1; i < Limits.PENDING_CONNECTIONS; i++) {
                     clients.add(new BareClient(hub.port, connectionInput(random)));
                 }
-                // The hub takes connections in order, so it has read the others when it answers this one
+                // The hub accepts connections in order, so it has read the others when it responds to this one
                 BareClient.answerTo(hub.port, "GET / HTTP/1.1\r\n\r\n");
                 assertThat(onLoop(loop, () -> sizesOfConnections(hub, loop)))
                         .as("round %d of seed %d", round, SEED)
@@ -201,19 +202,19 @@ class FuzzTests {
         Reachable all = Reachable.from(hub);
         assertThat(all.all(ByteBuffer.class))
                 .filteredOn(ByteBuffer::isDirect)
-                .as("the buffer of the loop")
+                .as("the loop's buffer")
                 .hasSize(1);
         return all.all(Connection.class).stream()
                 .map(connection -> Reachable.from(connection, hub, loop).bytes())
                 .toList();
     }
 
-    /** Runs after the tasks that wait. */
+    /** Runs a query on the loop, after all pending tasks. */
     private static <T> T onLoop(SocketLoop loop, Supplier<T> look) {
         return CompletableFuture.supplyAsync(look, loop).join();
     }
 
-    /** A request and messages, each perhaps damaged. */
+    /** Returns an upgrade request followed by messages, each of which may be corrupted. */
     private String connectionInput(Random random) {
         String headers = IntStream.range(0, random.nextInt(1_200))
                 .mapToObj(i -> Integer.toString(i, 36) + ":1\r\n")
@@ -255,7 +256,7 @@ class FuzzTests {
                 Integer::sum);
     }
 
-    /** What was understood can be said, and is then understood as the same. */
+    /** Verifies that a parsed frame can be encoded, and is then parsed as the same frame. */
     private void sayAgain(Object event) {
         if (event instanceof Frame.Message || event instanceof Frame.Ping || event instanceof Frame.Pong) {
             Reading again = acceptedHub();

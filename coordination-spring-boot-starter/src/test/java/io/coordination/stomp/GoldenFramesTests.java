@@ -27,8 +27,8 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 /**
- * Frames of version 1, byte by byte, as {@code frames-version-1.txt} has them: instances of earlier releases speak them, and go on
- * doing so while an update is rolled out. That file is not changed any more.
+ * Verifies the frames of version 1 byte by byte against {@code frames-version-1.txt}. Instances of earlier releases use
+ * these frames, and continue to do so during a rolling update. That file must not be changed.
  */
 class GoldenFramesTests {
 
@@ -44,7 +44,7 @@ class GoldenFramesTests {
     /** Releases 0.1 and 0.2 send this header only with data, and ignore it in all frames. */
     private static final String ADDED_ACK = "ack:[0-9]+/[0-9]+\\\\0a";
 
-    /** In the order in which one end says them. */
+    /** In the order in which one end sends them. */
     private static final Map<String, Frame> DIALER = inOrder(
             new Hello(GREETING),
             new Proof("cHJvb2Y="),
@@ -74,7 +74,7 @@ class GoldenFramesTests {
         assertThat(written).containsOnlyKeys(golden.keySet());
         golden.forEach((name, frame) -> assertThat(written.get(name).replaceFirst(ADDED_ACK, ""))
                 .as(
-                        "The frame \"%s\" has changed. Released instances read only version 1: offer version 2 beside it.",
+                        "The frame \"%s\" has changed. Released instances read only version 1: add a" + " version 2 alongside it.",
                         name)
                 .isEqualTo(frame));
     }
@@ -82,8 +82,8 @@ class GoldenFramesTests {
     @Test
     void framesOfEarlierReleasesAreRead() throws Exception {
         Map<String, String> golden = golden();
-        List<Frame> byHub = heard(golden, "dialer", new HubConversation());
-        List<Frame> byDialer = heard(golden, "hub", new DialerConversation("localhost"));
+        List<Frame> byHub = decodeAll(golden, "dialer", new HubConversation());
+        List<Frame> byDialer = decodeAll(golden, "hub", new DialerConversation("localhost"));
 
         assertThat(byHub).containsExactlyElementsOf(DIALER.values());
         assertThat(byDialer).containsExactlyElementsOf(HUB.values());
@@ -93,7 +93,7 @@ class GoldenFramesTests {
         DialerConversation dialer = new DialerConversation("localhost");
         HubConversation hub = new HubConversation();
         Map<String, String> written = new LinkedHashMap<>();
-        // The hub has to have heard of the subscription and the proof before it can answer them
+        // The hub must have received the subscription and the proof before it can respond to them
         for (Frame frame : DIALER.values()) {
             hear(hub, say(dialer, frame), new ArrayList<>());
             written.put("dialer " + name(frame, written, "dialer "), escaped(say(dialer, frame)));
@@ -112,7 +112,7 @@ class GoldenFramesTests {
         return bytes.toByteArray();
     }
 
-    private List<Frame> heard(Map<String, String> golden, String who, Conversation conversation) {
+    private List<Frame> decodeAll(Map<String, String> golden, String who, Conversation conversation) {
         List<Frame> heard = new ArrayList<>();
         golden.forEach((name, text) -> {
             if (name.startsWith(who)) {
@@ -160,7 +160,7 @@ class GoldenFramesTests {
         return golden;
     }
 
-    /** Printable characters but the backslash as they are, all other bytes in hexadecimal. */
+    /** Keeps printable characters except the backslash, and writes all other bytes in hexadecimal. */
     private static String escaped(byte[] bytes) {
         StringBuilder escaped = new StringBuilder();
         for (byte b : bytes) {

@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Hears what the other end says, in pieces. */
+/** Reads the bytes from the other end, in any fragmentation, and records the resulting events. */
 final class Hearing implements Conversation.Listener {
 
     final List<Frame> frames = new ArrayList<>();

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What STOMP 1.2 asks of a server, sentence by sentence, over a real WebSocket. */
+/** Verifies each server requirement of STOMP 1.2 over a real WebSocket. */
 class HubConformanceTests {
 
     private static final String ALL = "SUBSCRIBE\nid:0\ndestination:/coordination/*\nack:client\nreceipt:s\n\n\0";
@@ -69,7 +69,7 @@ class HubConformanceTests {
             Arrived answer = client.send("CONNECT\n" + header + "host:x\n\n\0").next();
             assertThat(answer.command()).isEqualTo("ERROR");
             assertThat(answer.headers()).containsEntry("version", "1.2");
-            assertThat(answer.headers().get("message")).contains("1.2 is spoken here");
+            assertThat(answer.headers().get("message")).contains("supports STOMP 1.2");
             assertThat(client.closeCode()).isEqualTo(1000);
             assertThat(hub.nextEnd().complaint().cause()).isEqualTo(Cause.VERSION);
         }
@@ -99,7 +99,7 @@ class HubConformanceTests {
             assertThat(client.next().headers()).containsEntry("receipt-id", "a-4");
             assertThat(client.closeCode()).isEqualTo(1000);
         }
-        assertThat(hub.nextEnd().end()).isEqualTo("the other end took its leave");
+        assertThat(hub.nextEnd().end()).isEqualTo("the other end disconnected");
     }
 
     @Test
@@ -356,10 +356,10 @@ class HubConformanceTests {
 
         try (RawClient client = new RawClient(hub.door())) {
             assertThat(client.send(connect).next().headers())
-                    .as("not more often than is allowed")
+                    .as("the interval is raised to the minimum")
                     .containsEntry("heart-beat", Limits.SHORTEST_HEART_BEAT.toMillis() + ",0");
 
-            // The shortest interval that a client can ask for takes seconds
+            // Shorten the interval, because the minimum that a client can request is several seconds
             ((StompPipe) hub.nextEnd().pipe()).beat(Duration.ofMillis(10));
             for (int i = 0; i < 3; i++) {
                 assertThat(client.next().content()).isEqualTo("\n");

@@ -15,14 +15,17 @@ import org.junit.jupiter.api.Test;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Checks the sum in {@code docs/wire.md} against the memory that a process retains for clients that never authenticate. */
+/**
+ * Checks the memory bound in {@code docs/wire.md} against the memory that a process retains for clients that never
+ * authenticate.
+ */
 class MemoryBoundTests {
 
     private static final Logger LOG = LoggerFactory.getLogger(MemoryBoundTests.class);
 
     /**
-     * For one connection: the head and body of a frame; a greeting, at two bytes a character; the frames that wait to be written; and
-     * subscriptions, receipts and all small objects.
+     * The bound for one connection: the head and body of a frame, a greeting at two bytes per character, the frames
+     * waiting to be written, and subscriptions, receipts and all small objects.
      */
     static final int CONNECTION_BYTES =
             2 * Limits.BYTES_BEFORE_ACCEPTANCE + 2 * Limits.HEAD_BYTES + 2 * Limits.BYTES_BEFORE_ACCEPTANCE + 16 * 1024;
@@ -35,7 +38,7 @@ class MemoryBoundTests {
     @Test
     void refusedAndIdleClientsStayWithinTheBound() throws IOException {
         String headers = repeated(1_000, i -> Integer.toString(i, 36) + ":1\r\n");
-        // One character outside of Latin-1 doubles the size of a string
+        // One character outside Latin-1 doubles the size of a string
         String greeting =
                 CONNECT + repeated(24, i -> "coordination-" + i + ":%C4%80" + "x".repeat(305) + "\n") + "\n\0";
         String subscriptions = repeated(
@@ -73,7 +76,10 @@ class MemoryBoundTests {
         }
     }
 
-    /** Sends each input on many connections that end at once, and then on as many open ones as the hub takes. */
+    /**
+     * Sends each input on many connections that close immediately, and then on as many open connections as the hub
+     * accepts.
+     */
     static void check(CappedHub hub, long limit, String kind, IntFunction<String> input) throws IOException {
         for (int i = 0; i < 2 * Limits.PENDING_CONNECTIONS; i++) {
             BareClient.answerTo(hub.port, input.apply(i));
@@ -82,7 +88,7 @@ class MemoryBoundTests {
         for (int i = 1; i < Limits.PENDING_CONNECTIONS; i++) {
             open.add(new BareClient(hub.port, input.apply(i)));
         }
-        // The hub takes connections in order, so it has read the others when it answers this one
+        // The hub accepts connections in order, so it has read the others when it responds to this one
         BareClient.answerTo(hub.port, "GET / HTTP/1.1\r\n\r\n");
         long retained = hub.retained();
         for (BareClient client : open) {

@@ -7,7 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** The inputs of {@code nasty-frames.txt}. */
+/** Loads the inputs from {@code nasty-frames.txt}. */
 final class NastyFrames {
 
     private NastyFrames() {}

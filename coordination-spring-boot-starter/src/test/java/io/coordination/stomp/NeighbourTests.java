@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
-/** What a hub leaves behind in its process: nothing. */
+/** Verifies that a hub has no lasting side effects on its process. */
 @ExtendWith(OutputCaptureExtension.class)
 class NeighbourTests {
 
@@ -91,7 +91,9 @@ class NeighbourTests {
         assertThat(application.waitFor()).isZero();
     }
 
-    /** A process in which the factory is set before or after a hub begins, which Java allows once. */
+    /**
+     * A process that sets the URL stream handler factory, which Java allows only once, before or after a hub starts.
+     */
     static final class UrlHandlers {
 
         public static void main(String[] when) {
@@ -118,7 +120,7 @@ class NeighbourTests {
                 end.say(new Frame.Message(0, new Destination("d"), Body.of(new byte[Body.LONGEST])));
             }
             end.pipe().close();
-            assertThat(end.end()).isEqualTo("closed here");
+            assertThat(end.end()).isEqualTo("closed locally");
             assertThat(stuck.readToTheEnd()).isLessThan(400L * Body.LONGEST);
             TestEnd other = TestEnd.dialing();
             hub.transport.dial(hub.address(), other);
