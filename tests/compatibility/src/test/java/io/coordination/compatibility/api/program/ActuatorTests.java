@@ -39,7 +39,7 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.Status;
 import org.springframework.context.ApplicationContext;
 
-/** An application that shows its coordination on a page of its own. */
+/** An application that displays its coordination status on a custom page. */
 @BoxOffice.Open
 class ActuatorTests {
 
@@ -262,12 +262,12 @@ class ActuatorTests {
                                 last.reason(),
                                 each(
                                         last.candidates(),
-                                        each -> new ElectionRow.CandidateRow(
-                                                each.process(),
-                                                each.priority(),
-                                                each.knowledge(),
-                                                each.startedAt(),
-                                                each.load()))));
+                                        candidate -> new ElectionRow.CandidateRow(
+                                                candidate.process(),
+                                                candidate.priority(),
+                                                candidate.knowledge(),
+                                                candidate.startedAt(),
+                                                candidate.load()))));
     }
 
     @Test
@@ -294,8 +294,8 @@ class ActuatorTests {
         assertThat(released.name() + " " + released.key() + " " + released.token())
                 .isEqualTo("seat C-3 " + lease.token());
         await().untilAsserted(() -> assertThat(ended.newestFirst())
-                .filteredOn(each -> each.resource().equals(lease.resource()))
-                .extracting(each -> each.token() + " " + each.loss())
+                .filteredOn(entry -> entry.resource().equals(lease.resource()))
+                .extracting(entry -> entry.token() + " " + entry.loss())
                 .containsExactly(lease.token() + " REVOKED"));
         assertThat(ended.lost()).isPositive().isLessThanOrEqualTo(ended.ended());
 

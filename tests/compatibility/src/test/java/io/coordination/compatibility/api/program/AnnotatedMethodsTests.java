@@ -24,7 +24,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.core.Ordered;
 
-/** What the annotations of the starter do in an application. */
+/** Tests the behavior of the starter's annotations in an application. */
 @BoxOffice.Open
 class AnnotatedMethodsTests {
 
@@ -50,8 +50,8 @@ class AnnotatedMethodsTests {
     @Test
     void methodsReceiveMessages(@Autowired CrossInstanceSynchronizer messages) {
         await().untilAsserted(() -> messages.publish("seats", "A-12"));
-        messages.publish("news", "all is sold");
-        await().until(() -> tickets.log().containsAll(List.of("sold A-12", "all is sold")));
+        messages.publish("news", "sold out");
+        await().until(() -> tickets.log().containsAll(List.of("sold A-12", "sold out")));
     }
 
     @Test
@@ -91,7 +91,7 @@ class AnnotatedMethodsTests {
         Thread.currentThread().interrupt();
         try {
             tickets.sell("B-1");
-            throw new AssertionError("The thread is interrupted.");
+            throw new AssertionError("Expected the call to be interrupted.");
         } catch (CallInterruptedException interrupted) {
             assertThat(Thread.interrupted()).isTrue();
         } finally {

@@ -31,7 +31,7 @@ import org.springframework.context.event.EventListener;
 @EnableAutoConfiguration
 class BoxOffice {
 
-    /** For tests that share one running application. */
+    /** Marks tests that share one running application. */
     @Retention(RetentionPolicy.RUNTIME)
     @SpringBootTest(
             classes = BoxOffice.class,
@@ -60,7 +60,7 @@ class BoxOffice {
         return new Tickets(locks);
     }
 
-    /** Its methods take locks, are undone, and listen to messages. */
+    /** A bean whose methods acquire locks, run as operations with rollback, and listen to messages. */
     static class Tickets {
 
         private final List<String> log = new CopyOnWriteArrayList<>();
@@ -115,7 +115,7 @@ class BoxOffice {
                 whenDuplicate = WhenDuplicate.REJECT)
         String purchase(String order, String customer) {
             if (customer.equals("nobody")) {
-                throw new IllegalArgumentException("Nobody pays.");
+                throw new IllegalArgumentException("The payment was declined.");
             }
             return order + " of " + customer;
         }

@@ -33,7 +33,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Instances that talk to each other, and bytes that an application writes and reads itself. */
+/** Instances that exchange messages, and an application that writes and reads its own wire format. */
 class ChannelsTests {
 
     private static final Destination NEWS = new Destination("news");
@@ -150,7 +150,7 @@ class ChannelsTests {
                         "late");
     }
 
-    /** Writes down what comes. */
+    /** Records everything that it receives. */
     private static final class Received implements Pipe.Listener {
 
         private final List<String> lines = new ArrayList<>();

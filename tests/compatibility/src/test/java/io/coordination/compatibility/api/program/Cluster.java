@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.Executor;
 
-/** Two instances of an application in this JVM, in time that passes when a test says so. */
+/** Two instances of an application in this JVM, running in virtual time. */
 final class Cluster {
 
     static final ProcessId ONE = new ProcessId("one", 1);

@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Every instance knows how the connections of the others to the bank stand. */
+/** Every instance knows the state of the other instances' connections to the bank. */
 class ConnectionsTests {
 
     private final Cluster cluster = new Cluster();
@@ -84,8 +84,8 @@ class ConnectionsTests {
     private static String inWords(ConnectionStatus status) {
         String state = switch (status.state()) {
             case CONNECTED -> "connected";
-            case CONNECTING, RECONNECTING -> "on its way";
-            case DISCONNECTED, FAILED, CLOSED -> "away";
+            case CONNECTING, RECONNECTING -> "connecting";
+            case DISCONNECTED, FAILED, CLOSED -> "down";
             default -> "unknown";
         };
         return status.owner().nodeId() + " " + status.name() + " " + state;

@@ -117,7 +117,7 @@ class DatabasesTests {
                 .isNull();
     }
 
-    /** Needs a server that only PostgreSQL is. */
+    /** Checks only the signature, because the constructor requires a PostgreSQL server. */
     private interface Listening {
         PostgresWakeUps to(DataSource database, ProcessId self, Duration patience);
     }

@@ -27,7 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** One of two instances lets reservations expire. */
+/** One of two instances is elected to expire reservations. */
 class ElectionsTests {
 
     private static final String EXPIRY = "expiry";
@@ -223,7 +223,7 @@ class ElectionsTests {
 
         @Override
         public void notStopped(String group, Leader leader, int bodies, int listeners) {
-            log.add(bodies + listeners + " go on");
+            log.add(bodies + listeners + " still running");
         }
     }
 }

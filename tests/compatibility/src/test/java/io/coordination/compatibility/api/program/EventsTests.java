@@ -29,7 +29,7 @@ import org.springframework.context.event.EventListener;
 import org.springframework.context.support.GenericApplicationContext;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Listeners of an application, and the tests that send them events. */
+/** An application's event listeners, and the tests that publish events to them. */
 class EventsTests {
 
     static class Alarms {
@@ -48,7 +48,7 @@ class EventsTests {
 
         @EventListener
         void on(LeadershipRevoked event) {
-            log.add("leads no more " + event.leadership());
+            log.add("no longer leads " + event.leadership());
         }
 
         @EventListener
@@ -58,7 +58,7 @@ class EventsTests {
 
         @EventListener
         void on(RollbackFailed event) {
-            log.add("call somebody about " + event.rollback().id());
+            log.add("rollback failed for " + event.rollback().id());
         }
 
         @EventListener
@@ -88,9 +88,9 @@ class EventsTests {
                     .containsExactly(
                             "expiry is led by box-a/1",
                             "leads null",
-                            "leads no more null",
+                            "no longer leads null",
                             "stalled for PT1S[]",
-                            "call somebody about 17",
+                            "rollback failed for 17",
                             "order 17 order b");
         }
     }

@@ -44,7 +44,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** Stores of an application's own, and what a lock manager tells its observers. */
+/** Custom lease stores, and the events that a lock manager reports to its observers. */
 class LeaseStoresTests {
 
     private static final Resource SEAT = Resource.of("seat", "A-12");
@@ -54,7 +54,7 @@ class LeaseStoresTests {
 
     private final VirtualTime time = new VirtualTime();
 
-    /** Keeps leases in a map, as another keeps them on a server. */
+    /** Keeps leases in a map, in place of a store that keeps them on a server. */
     private static final class MapStore implements BlockingLeaseStore {
 
         private final Map<Resource, LeaseRequest> leases = new HashMap<>();
@@ -274,7 +274,7 @@ class LeaseStoresTests {
             if (highest.join().value() > 6) {
                 throw new StaleTokenException(SEAT, new FencingToken(6));
             }
-            throw new AssertionError("The token is stale.");
+            throw new AssertionError("Expected a StaleTokenException.");
         } catch (CoordinationException stale) {
             assertThat(stale).hasMessageContaining(SEAT + " with token 6 was refused");
         }

@@ -27,7 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Seats that are sold under a lock. */
+/** An application that sells seats under a lock. */
 class LocksTests {
 
     private static final Resource SEAT = Resource.of("seat", "A-12");
@@ -101,7 +101,7 @@ class LocksTests {
         assertThat(lease.state()).isEqualTo(LeaseState.LOST);
         try {
             lease.ensureHeld();
-            throw new AssertionError("The lease is lost.");
+            throw new AssertionError("Expected a LeaseLostException.");
         } catch (LeaseLostException lost) {
             assertThat(lost.loss()).isEqualTo(loss);
         }
@@ -133,12 +133,12 @@ class LocksTests {
         locks.shutDown().join();
         try {
             locks.acquire(SEAT);
-            throw new AssertionError("The manager is shut down.");
+            throw new AssertionError("Expected a LockNotAcquiredException after the shutdown.");
         } catch (LockNotAcquiredException refused) {
             switch (refused.reason()) {
                 case SHUT_DOWN -> assertThat(refused).hasMessageContaining("seat");
                 case BUSY, FULL, STORE_UNAVAILABLE -> throw refused;
-                default -> throw new AssertionError("The manager is shut down.", refused);
+                default -> throw new AssertionError("Expected the reason SHUT_DOWN.", refused);
             }
         }
     }

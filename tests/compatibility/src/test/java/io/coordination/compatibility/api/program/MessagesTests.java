@@ -37,7 +37,7 @@ import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Instances that tell each other which seats are sold. */
+/** Instances that notify each other of sold seats. */
 class MessagesTests {
 
     private static final Duration SECOND = Duration.ofSeconds(1);
@@ -94,7 +94,7 @@ class MessagesTests {
         }
     }
 
-    /** The seats that are sold, which an instance that starts late takes over. */
+    /** The sold seats, which are transferred to an instance that starts later. */
     private static final class Board implements MessageHandler<String>, StateTransfer<String> {
 
         private final List<String> sold = new ArrayList<>();
@@ -306,7 +306,7 @@ class MessagesTests {
                         subscriber.transfer()));
     }
 
-    /** Writes down what happens to messages. */
+    /** Records the message events. */
     private static final class Journal implements MessageObserver {
 
         private final List<String> lines = new ArrayList<>();
@@ -356,9 +356,9 @@ class MessagesTests {
         public void dropped(DropReason reason) {
             lines.add(
                     switch (reason) {
-                        case DUPLICATE -> "dropped a copy";
-                        case BEYOND_WINDOW, NO_ROOM, TOO_MANY_PROCESSES -> "dropped for want of room";
-                        case IMPOSSIBLE -> "dropped nonsense";
+                        case DUPLICATE -> "dropped a duplicate";
+                        case BEYOND_WINDOW, NO_ROOM, TOO_MANY_PROCESSES -> "dropped for lack of capacity";
+                        case IMPOSSIBLE -> "dropped an invalid message";
                         default -> "dropped";
                     });
         }
@@ -384,7 +384,7 @@ class MessagesTests {
             lines.add(
                     switch (reason) {
                         case GOODBYE, REPLACED -> left.process() + " has ended";
-                        case SILENT, BEHIND -> left.process() + " was given up";
+                        case SILENT, BEHIND -> left.process() + " timed out";
                         default -> left.process() + " left";
                     });
         }

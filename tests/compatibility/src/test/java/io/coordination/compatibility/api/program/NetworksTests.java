@@ -16,7 +16,7 @@ import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Networks that break as a test says. */
+/** Networks in which a test can inject failures. */
 class NetworksTests {
 
     @Test

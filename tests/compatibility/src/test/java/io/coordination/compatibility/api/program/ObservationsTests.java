@@ -96,7 +96,7 @@ class ObservationsTests {
                 .anyMatch(name -> name.startsWith("coordination.state"));
     }
 
-    /** Names the shop in each observation. */
+    /** Adds a tag for the shop to each observation. */
     private static final class Shop extends DefaultOperationObservationConvention {
 
         @Override

@@ -33,12 +33,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 
-/** An executor with every setting, and what it shows of itself. */
+/** An executor with every setting configured, and the status that it exposes. */
 class OperationExecutorsTests {
 
     private final List<String> log = new CopyOnWriteArrayList<>();
 
-    /** Opens what an application has open around its code, such as a session. */
+    /** Opens a resource around the application's code, such as a session. */
     private final class Session implements OperationSurroundings.Surrounding {
 
         @Override

@@ -37,7 +37,7 @@ import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Purchases of several steps, each of which is undone if a later one fails. */
+/** Purchases with several steps, each of which is rolled back if a later one fails. */
 class OperationsTests {
 
     private static final class SoldOut extends CoordinationException {

@@ -33,7 +33,7 @@ import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Instances that decide among themselves who holds a lease, without Spring. */
+/** Instances that decide among themselves which one holds a lease, without Spring. */
 class PeerLeasesTests {
 
     private static final Resource SEAT = Resource.of("seat", "A-12");
@@ -42,7 +42,7 @@ class PeerLeasesTests {
 
     private final Cluster cluster = new Cluster();
 
-    /** A ceiling that is kept as long as the process lives. */
+    /** A token ceiling that is kept in memory for the lifetime of the process. */
     private static final class InMemoryCeiling implements TokenCeiling {
 
         private long ceiling;
