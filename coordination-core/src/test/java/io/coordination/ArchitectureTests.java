@@ -46,7 +46,7 @@ import org.junit.jupiter.api.Test;
 class ArchitectureTests {
     private static final int MAX_LINES = 500;
 
-    /** Every public top-level type of this module, one a line: public means meant to be public. */
+    /** All public top-level types of this module, one per line, so that no type becomes public by accident. */
     private static final String PUBLIC_TYPES = """
             io.coordination.CoordinationException
             io.coordination.ProcessId
@@ -313,7 +313,7 @@ class ArchitectureTests {
                     "java..", "javax.crypto..", "javax.net.ssl..", "org.slf4j..", "org.jspecify..", "io.coordination..")
             .allowEmptyShould(true);
 
-    /** Protocols get time, threads and chance from outside, so that a simulator can run them. */
+    /** Protocols have time, threads and randomness injected, so that a simulator can run them. */
     @ArchTest
     static final ArchRule onlyRuntimeOwnsTimeThreadsAndChance = noClasses()
             .that()
@@ -323,9 +323,9 @@ class ArchitectureTests {
             .orShould()
             .accessTargetWhere(describe("uses a thread", ArchitectureTests::usesThread))
             .orShould()
-            .accessTargetWhere(describe("leaves something to chance", ArchitectureTests::leavesToChance))
+            .accessTargetWhere(describe("uses randomness", ArchitectureTests::leavesToChance))
             .orShould()
-            .dependOnClassesThat(describe("bring threads or chance", ArchitectureTests::bringsThreadsOrChance))
+            .dependOnClassesThat(describe("provide threads or randomness", ArchitectureTests::bringsThreadsOrChance))
             .allowEmptyShould(true);
 
     @ArchTest
@@ -359,10 +359,10 @@ class ArchitectureTests {
         SortedSet<String> meant = new TreeSet<>(PUBLIC_TYPES.lines().toList());
         assertSoftly(softly -> {
             softly.assertThat(difference(actual, meant))
-                    .as("public, but not meant to be")
+                    .as("public types that are not listed")
                     .isEmpty();
             softly.assertThat(difference(meant, actual))
-                    .as("meant to be public, but is not")
+                    .as("listed types that are not public")
                     .isEmpty();
         });
     }
@@ -376,7 +376,7 @@ class ArchitectureTests {
             }
         }
         assertThat(unmarked)
-                .as("packages without a package-info that is @NullMarked")
+                .as("packages without a @NullMarked package-info")
                 .isEmpty();
     }
 
@@ -427,7 +427,7 @@ class ArchitectureTests {
                         && !hasParameter(access, java.util.Random.class);
     }
 
-    /** The interface {@link RandomGenerator} is allowed: it is how chance is handed in. */
+    /** The {@link RandomGenerator} interface is allowed, because randomness is injected through it. */
     private static boolean bringsThreadsOrChance(JavaClass type) {
         return type.isAssignableTo(RandomGenerator.class) && !type.isEquivalentTo(RandomGenerator.class)
                 || type.isEquivalentTo(RandomGeneratorFactory.class)

@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * Some members send to each other, and what they send comes in any order and sometimes twice. In every other conversation one
- * leaves: not everybody gets what it sent, and all are told at different times. A seed decides. What happened before a message is
- * kept as a plain set of messages, without a look at any clock.
+ * A seeded simulation in which members exchange messages that are reordered and sometimes duplicated. In about half of
+ * the runs one member leaves: some of its messages are lost, and the others learn of the departure at different times.
+ * The causal past of each message is tracked as a plain set of messages, independently of any clock.
  */
 final class Conversation {
 
@@ -43,7 +43,11 @@ final class Conversation {
         isToLeave = names.contains(LEAVER) && random.nextBoolean();
     }
 
-    /** @throws AssertionError if a member handled something too early, twice or never */
+    /**
+     * Runs the simulation to completion.
+     *
+     * @throws AssertionError if a member handled a message too early, twice or not at all
+     */
     void run() {
         for (int steps = 0; !isOver(); steps++) {
             assertThat(steps).as("steps of seed %d", seed).isLessThan(MOST_STEPS);
@@ -65,7 +69,7 @@ final class Conversation {
                     .as("handled by %s", at(member))
                     .isEqualTo(sent);
             assertThat(member.manager.buffered())
-                    .as("held back by %s", at(member))
+                    .as("buffered by %s", at(member))
                     .isZero();
         }
     }
@@ -128,7 +132,7 @@ final class Conversation {
 
     private void handle(Member member, Message message) {
         assertThat(member.handled.get(message.id))
-                .as("%s twice at %s", message, at(member))
+                .as("%s handled twice by %s", message, at(member))
                 .isFalse();
         BitSet missing = (BitSet) message.past.clone();
         missing.andNot(member.handled);
@@ -145,7 +149,11 @@ final class Conversation {
         return member.name + " with seed " + seed;
     }
 
-    /** @param past all messages that happened before it */
+    /**
+     * A message in the simulation.
+     *
+     * @param past all messages that happened before it
+     */
     private record Message(int id, String sender, VectorClock stamp, BitSet past) {}
 
     private static final class Member {
@@ -154,10 +162,10 @@ final class Conversation {
         final VectorClockManager<Message> manager;
         final List<Message> coming = new ArrayList<>();
 
-        /** What it has handled or sent. */
+        /** The messages that this member has handled or sent. */
         final BitSet handled = new BitSet();
 
-        /** That, and all that happened before. */
+        /** The handled or sent messages, and all messages that happened before them. */
         final BitSet past = new BitSet();
 
         boolean knowsWhoLeft;

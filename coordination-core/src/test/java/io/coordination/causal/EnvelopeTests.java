@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class EnvelopeTests {
 
-    /** Version 1 as it was released: these bytes never change. */
+    /** The released encoding of version 1. These bytes must never change. */
     private static final String VERSION_1 =
             "006d657373616765" + "01" + "05626f782d61" + "91808080808080804007" + "0422686922";
 
@@ -59,7 +59,7 @@ class EnvelopeTests {
         byte[] later = Envelope.durable(ID, PAYLOAD).bytes();
         later[8] = 3;
         assertThatThrownBy(() -> Envelope.open(message(Body.of(later)), String.class))
-                .hasMessageContaining("kind 3, which only a later version knows");
+                .hasMessageContaining("kind 3, which only a later version supports");
     }
 
     private static Published message(Body payload) {

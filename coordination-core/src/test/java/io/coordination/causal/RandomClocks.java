@@ -5,7 +5,10 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 
-/** Clocks of a few members that know of few events, so that all orders are frequent, made in every way there is; a seed decides. */
+/**
+ * Generates clocks from a seed, using every way of constructing one. The clocks have few members and few events, so
+ * that every ordering occurs frequently.
+ */
 final class RandomClocks {
 
     static final List<String> MEMBERS = List.of("a", "b", "c", "d", "e");
@@ -20,9 +23,9 @@ final class RandomClocks {
     }
 
     /**
-     * A clock beside the plainest thing that could stand for it.
+     * A clock and a plain map that serves as its reference model.
      *
-     * @param counts of all members
+     * @param counts the counts of all members
      */
     record Sample(VectorClock clock, Map<String, Long> counts) {}
 

@@ -18,7 +18,9 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Messages about messages as {@link #BOX_A} sends them to two others, and those at the edges, by what they are. */
+/**
+ * Named samples of the synchronization messages that {@link #BOX_A} sends to two other instances, including edge cases.
+ */
 final class SyncSamples {
 
     private static final long MILLIS = 1_783_000_000_000L;
@@ -27,7 +29,7 @@ final class SyncSamples {
     private static final ProcessId BOX_B = new ProcessId("box-b", MILLIS + 100_000);
     private static final ProcessId BOX_C = new ProcessId("Kasse Süd", MILLIS + 200_000);
 
-    /** What it took over from {@link #BOX_A} or handed to it. */
+    /** A cut that is transferred to or from {@link #BOX_A}. */
     static final Cut CUT = new Cut(
             Map.of(BOX_A, 7L, BOX_B, 300L),
             Map.of(new ProcessId("box-b", MILLIS), 12L),

@@ -10,7 +10,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Version 1 is what a build before this one wrote: these bytes never change. What has to change is version 2. */
+/**
+ * Version 1 was recorded from an earlier build, and its bytes must never change. Any change to the format requires a
+ * version 2.
+ */
 class SyncWireVersionTests {
 
     private static final String CUT = "a cut, whole";

@@ -69,7 +69,7 @@ class PendingConnectionsTests {
         assertThat(hub.ends.stream().filter(end -> end.end.isDone()).map(TestEnd::end))
                 .singleElement()
                 .asString()
-                .contains("more than 64 connections wait for authentication");
+                .contains("more than 64 connections are waiting for authentication");
         assertThat(hub.refused).containsOnly(Cause.TOO_MANY);
         linked.say(TestEnd.message(1, "tell", "x"));
         assertThat(linked.next()).isEqualTo(new Frame.Acknowledged(1));

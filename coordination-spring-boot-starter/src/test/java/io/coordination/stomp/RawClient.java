@@ -16,20 +16,20 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** A WebSocket that says whatever a test wants, and reads STOMP with a reader of its own. */
+/** A WebSocket client that sends arbitrary test input and parses STOMP with its own reader. */
 final class RawClient implements WebSocket.Listener, AutoCloseable {
 
     private static final HttpClient HTTP = HttpClient.newHttpClient();
     private static final int SECONDS = 20;
 
-    /** One WebSocket message as it came. */
+    /** A WebSocket message as received. */
     record Arrived(String content, boolean text) {
 
         String command() {
             return content.substring(0, content.indexOf('\n'));
         }
 
-        /** Headers as they are on the wire, escaped. */
+        /** Returns the headers in their escaped wire form. */
         Map<String, String> headers() {
             Map<String, String> headers = new LinkedHashMap<>();
             content.substring(content.indexOf('\n') + 1, content.indexOf("\n\n"))
@@ -58,7 +58,7 @@ final class RawClient implements WebSocket.Listener, AutoCloseable {
                 .join();
     }
 
-    /** Connected and accepted. */
+    /** Returns a client that is connected and has been accepted by the hub. */
     static RawClient accepted(URI door) {
         RawClient client = new RawClient(door);
         client.send("CONNECT\naccept-version:1.2\nhost:x\n\n\0");
@@ -82,7 +82,7 @@ final class RawClient implements WebSocket.Listener, AutoCloseable {
         return this;
     }
 
-    /** What the hub answers. */
+    /** Sends a ping and returns the payload of the hub's pong. */
     String ping(String payload) {
         socket.sendPing(ByteBuffer.wrap(payload.getBytes(StandardCharsets.UTF_8)))
                 .join();

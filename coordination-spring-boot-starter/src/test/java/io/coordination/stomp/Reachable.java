@@ -12,17 +12,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The objects that one object keeps in memory, through the fields of this library and the JDK's containers. */
+/**
+ * The objects that are reachable from a root object through the fields of this library's classes and through JDK
+ * collections.
+ */
 final class Reachable {
 
-    /** An estimate for the header and fields of an object, and for its entry in a container. */
+    /** The estimated size of an object's header and fields, plus its entry in a collection. */
     private static final int OBJECT_BYTES = 64;
 
     private final Set<Object> found = Collections.newSetFromMap(new IdentityHashMap<>());
 
     private Reachable() {}
 
-    /** Follows no reference to the excluded objects, which belong to the test. */
+    /** Does not follow references to the excluded objects, which belong to the test. */
     static Reachable from(Object root, Object... excluded) {
         Reachable reachable = new Reachable();
         Collections.addAll(reachable.found, excluded);

@@ -23,12 +23,12 @@ import org.springframework.web.socket.WebSocketHttpHeaders;
 import org.springframework.web.socket.client.standard.StandardWebSocketClient;
 import org.springframework.web.socket.messaging.WebSocketStompClient;
 
-/** Spring's own STOMP client, which knows nothing of links, against the hub. */
+/** Tests the hub with Spring's standard STOMP client, which is unaware of the link protocol. */
 class SpringClientTests {
 
     private record Arrived(StompHeaders headers, String body) {}
 
-    /** Takes everything; the first frame without a destination of its own is an ERROR. */
+    /** Collects all frames. A frame without a destination is an ERROR frame. */
     private static final class Handler extends StompSessionHandlerAdapter implements StompFrameHandler {
 
         final BlockingQueue<Arrived> frames = new LinkedBlockingQueue<>();
@@ -152,7 +152,7 @@ class SpringClientTests {
         wrong.setId("x");
         session.acknowledge(wrong, false);
         Arrived error = handler.next();
-        assertThat(error.headers().getFirst("message")).contains("NACK is not understood");
+        assertThat(error.headers().getFirst("message")).contains("NACK is not supported");
         assertThat(hub.nextEnd().complaint().cause()).isEqualTo(Cause.MALFORMED);
         assertThat(handler.broken.get(20, TimeUnit.SECONDS)).isInstanceOf(ConnectionLostException.class);
     }
@@ -160,6 +160,6 @@ class SpringClientTests {
     @Test
     void itTakesItsLeave() {
         session.disconnect();
-        assertThat(hub.nextEnd().end()).isEqualTo("the other end took its leave");
+        assertThat(hub.nextEnd().end()).isEqualTo("the other end disconnected");
     }
 }

@@ -17,7 +17,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import org.awaitility.Awaitility;
 
-/** The contract of channels over real WebSockets, each node with a Tomcat of its own. */
+/** Runs the channel contract over real WebSockets, with a separate server for each instance. */
 class StompChannelTests extends ChannelContract {
 
     @Override

@@ -8,7 +8,7 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
-/** A client on a bare socket, which is accepted by a hub and reads nothing of its own accord. */
+/** A plain socket client that a hub has accepted, and that reads only when the test asks it to. */
 final class StuckClient implements AutoCloseable {
 
     private static final String HANDSHAKE = "CONNECT\naccept-version:1.2\nhost:x\n\n\0"
@@ -22,7 +22,7 @@ final class StuckClient implements AutoCloseable {
         send(HANDSHAKE);
     }
 
-    /** A socket that is a WebSocket now, and has said nothing yet. */
+    /** Returns a socket that has completed the WebSocket upgrade and has not sent any frame yet. */
     static Socket upgraded(int port, String moreHeaders) throws IOException {
         Socket socket = new Socket("localhost", port);
         String request =
@@ -33,18 +33,18 @@ final class StuckClient implements AutoCloseable {
         StringBuilder answer = new StringBuilder();
         while (answer.indexOf("\r\n\r\n") < 0) {
             int next = socket.getInputStream().read();
-            assertThat(next).as("the answer so far: " + answer).isNotNegative();
+            assertThat(next).as("the response so far: " + answer).isNotNegative();
             answer.append((char) next);
         }
         assertThat(answer.toString()).startsWith("HTTP/1.1 101").doesNotContainIgnoringCase("extensions");
         return socket;
     }
 
-    /** As one binary message. */
+    /** Sends the frames as one binary message. */
     void send(String frames) throws IOException {
         byte[] bytes = frames.getBytes(StandardCharsets.UTF_8);
         ByteBuffer message = ByteBuffer.allocate(bytes.length + 14);
-        // Final, binary, masked with 0, with a length of eight bytes
+        // Final binary frame, masking key 0, eight-byte length
         message.put((byte) 0x82)
                 .put((byte) 0xff)
                 .putLong(bytes.length)

@@ -21,7 +21,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
-/** An end of a pipe that notes what it is told, and answers as the test wants. It knows no secret. */
+/**
+ * One end of a pipe that records its callbacks and responds as the test specifies. It does not know the shared secret.
+ */
 final class TestEnd implements Pipe.Listener {
 
     record Complaint(Cause cause, String reason) {}
@@ -46,12 +48,15 @@ final class TestEnd implements Pipe.Listener {
         this.answers = answers;
     }
 
-    /** Only notes. */
+    /** Creates an end that only records and never responds. */
     static TestEnd silent() {
         return new TestEnd(frame -> List.of());
     }
 
-    /** As a hub that believes everybody, acknowledges data, and sends back what is sent to "echo", as data if it was. */
+    /**
+     * Creates an end that acts as a hub: it accepts any proof, acknowledges data, and returns messages sent to "echo"
+     * unchanged.
+     */
     static TestEnd trusting() {
         return new TestEnd(frame -> {
             if (frame instanceof Frame.Hello) {
@@ -74,7 +79,7 @@ final class TestEnd implements Pipe.Listener {
         });
     }
 
-    /** As a peer that dials a trusting hub. */
+    /** Creates an end that acts as an instance dialing a trusting hub. */
     static TestEnd dialing() {
         return new TestEnd(frame -> frame instanceof Frame.Welcome ? List.of(new Frame.Proof("")) : List.of());
     }
@@ -90,7 +95,7 @@ final class TestEnd implements Pipe.Listener {
         write();
     }
 
-    /** One write at a time, as the port demands. */
+    /** Performs one write at a time, as the {@link Pipe} contract requires. */
     private void write() {
         List<Frame> now;
         synchronized (waiting) {
@@ -138,7 +143,8 @@ final class TestEnd implements Pipe.Listener {
         note();
         complaints.add(new Complaint(cause, reason));
         if (cause != Cause.DESTINATION) {
-            // In one step, or the end of an earlier write would close before this is said
+            // Do both atomically; otherwise the completion of an earlier write could close the pipe before this frame
+            // is sent
             synchronized (waiting) {
                 closeWhenSaid = true;
                 waiting.add(new Frame.Refused(reason));
@@ -173,7 +179,7 @@ final class TestEnd implements Pipe.Listener {
     Complaint complaint() {
         try {
             Complaint complaint = complaints.poll(SECONDS, TimeUnit.SECONDS);
-            assertThat(complaint).as("a complaint").isNotNull();
+            assertThat(complaint).as("a protocol violation").isNotNull();
             return complaint;
         } catch (InterruptedException e) {
             throw new AssertionError(e);

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.springframework.boot.ssl.SslBundle;
 
-/** A real hub on loopback whose pipes end in {@link TestEnd}s. */
+/** A real hub on the loopback interface that attaches a {@link TestEnd} to each pipe. */
 final class TestHub implements AutoCloseable {
 
     final Queue<Cause> refused = new ConcurrentLinkedQueue<>();
@@ -46,11 +46,11 @@ final class TestHub implements AutoCloseable {
         return address().resolve("/coordination");
     }
 
-    /** The end of the next pipe that was taken. */
+    /** Returns the end of the next accepted pipe. */
     TestEnd nextEnd() {
         try {
             TestEnd end = ends.poll(20, TimeUnit.SECONDS);
-            assertThat(end).as("an end at the hub").isNotNull();
+            assertThat(end).as("an accepted pipe at the hub").isNotNull();
             return end;
         } catch (InterruptedException e) {
             throw new AssertionError(e);

@@ -20,10 +20,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.ssl.SslBundle;
 
-/** As {@link MemoryBoundTests}, for a hub with an SSL bundle and clients without a certificate. */
+/** Like {@link MemoryBoundTests}, but for a hub with an SSL bundle and clients without a certificate. */
 class TlsMemoryBoundTests {
 
-    /** The JDK keeps about so many bytes for each byte of a hello that lists empty names, the worst input that is known. */
+    /**
+     * The approximate number of bytes that the JDK retains per byte of a ClientHello that lists empty names, the worst
+     * known input.
+     */
     private static final int EXPANSION = 32;
 
     static final int AUTHORITIES = 47;
@@ -50,7 +53,7 @@ class TlsMemoryBoundTests {
 
         try (CappedHub hub = new CappedHub(32, keyFile.toString())) {
             assertThat(BareClient.answerTo(hub.port, hello))
-                    .as("a server's hello")
+                    .as("a ServerHello")
                     .startsWith("\26");
             long limit = hub.retained()
                     + Limits.PENDING_CONNECTIONS * MemoryBoundTests.CONNECTION_BYTES
@@ -86,17 +89,20 @@ class TlsMemoryBoundTests {
         }
     }
 
-    /** The records of the JDK's ClientHello, with so many more entries in the list of one extension. */
+    /**
+     * Returns the records of the JDK's ClientHello, with {@code count} additional entries in the list of one extension.
+     */
     static String hello(int extension, String entryInHex, int count) throws Exception {
         ByteBuffer hello = helloOfTheJdk();
-        // After the heads of record and message, version and random: session id, cipher suites, compression
+        // Skip the record and message headers, version and random, and then the session id, cipher suites and
+        // compression methods
         int at = 5 + 4 + 2 + 32;
         at += 1 + hello.get(at);
         at += 2 + hello.getShort(at);
         at += 1 + hello.get(at);
         String bytes = ISO_8859_1.decode(hello.duplicate()).toString();
         StringBuilder others = new StringBuilder();
-        // A server answers only if the list has the issuer of its certificate
+        // A server responds only if the list contains the issuer of its certificate
         String list = extension == AUTHORITIES
                 ? withLength(new String(new X500Principal("CN=hub").getEncoded(), ISO_8859_1))
                 : "";

@@ -74,16 +74,16 @@ class TlsTests {
     @Test
     void aHubWhoseCertificateIsNotTrustedIsNotSpokenWith() throws Exception {
         assertThat(failure(Certificates.bundle(two, Certificates.trusting(two)), hub.address()))
-                .contains("no TLS with wss://localhost")
-                .contains("trusts the certificate of the other");
-        assertThat(failure(null, hub.address())).contains("no TLS with wss://localhost");
+                .contains("the TLS connection to " + hub.address() + " failed")
+                .contains("trusts the other's certificate");
+        assertThat(failure(null, hub.address())).contains("the TLS connection to " + hub.address() + " failed");
     }
 
     @Test
     void aDialerWhoseCertificateIsNotTrustedIsNotLetIn() throws Exception {
         hub.ends.clear();
         assertThat(failure(Certificates.bundle(one, Certificates.trusting(one)), hub.address()))
-                .contains("trusts the certificate of the other");
+                .contains("trusts the other's certificate");
         HttpClient withoutCertificate = HttpClient.newBuilder()
                 .sslContext(
                         Certificates.bundle(null, Certificates.trusting(one)).createSslContext())
@@ -108,7 +108,7 @@ class TlsTests {
 
             renewing.transport.renew(Certificates.bundle(two, Certificates.trusting(one)));
             assertThat(failure(Certificates.bundle(two, Certificates.trusting(one)), renewing.address()))
-                    .contains("trusts the certificate of the other");
+                    .contains("trusts the other's certificate");
             dialer.renew(Certificates.bundle(one, Certificates.trusting(two)));
 
             TestEnd after = TestEnd.dialing();
@@ -142,7 +142,7 @@ class TlsTests {
                 .hasMessageContaining("TLS_OF_TOMORROW");
     }
 
-    /** More than the buffers of the sockets take, so that TLS holds encrypted bytes back. */
+    /** Sends more than the socket buffers can hold, so that the TLS layer must buffer encrypted bytes. */
     @Test
     void allOfAFloodArrives() throws Exception {
         try (StompTransport dialer = transport(Certificates.bundle(two, Certificates.trusting(one)))) {
@@ -169,13 +169,13 @@ class TlsTests {
     @Test
     void tlsAndPlainAreTakenApart() throws Exception {
         assertThat(failure(null, URI.create("ws://localhost:" + hub.transport.port())))
-                .contains("whether it wants wss or ws");
+                .contains("whether it expects wss or ws");
         try (TestHub plain = TestHub.trusting()) {
             assertThat(failure(
                             Certificates.bundle(two, Certificates.trusting(one)),
                             URI.create("wss://localhost:" + plain.transport.port())))
-                    .contains("no TLS with")
-                    .contains("that the port speaks TLS");
+                    .contains("the TLS connection to")
+                    .contains("that the port uses TLS");
             try (StompTransport dialer = transport(Certificates.bundle(two, Certificates.trusting(one)))) {
                 TestEnd end = TestEnd.dialing();
                 dialer.dial(plain.address(), end);

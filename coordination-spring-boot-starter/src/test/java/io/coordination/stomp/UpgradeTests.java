@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The opening and closing handshakes of RFC 6455, at both ends. Each row replaces one part of a valid message. */
+/** Tests the opening and closing handshakes of RFC 6455 at both ends. Each row replaces one part of a valid message. */
 class UpgradeTests {
 
     private final TestHub hub = TestHub.trusting();
@@ -114,11 +114,11 @@ class UpgradeTests {
             Upgrade: websocket  | Upgrade: websocket, h2c                            | Upgrade must be websocket
             Connection: Upgrade | Connection: close                                  | Connection must list Upgrade
             Connection:         | Other:                                             | Connection must list Upgrade
-            Connection:         | Connection :                                       | without blanks
+            Connection:         | Connection :                                       | without whitespace
             Accept:\\s          | Accept: x                                          | must match the key
             Connection:         | Sec-WebSocket-Accept: x\\r\\nConnection:           | must match the key
             Connection:         | Sec-WebSocket-Extensions: deflate\\r\\nConnection: | no extension
-            v12.stomp           | v12.stomp, chat                                    | not of STOMP
+            v12.stomp           | v12.stomp, chat                                    | does not support STOMP
             """)
     void theDialerRefusesAForbiddenAnswer(String part, String replacement, String words) throws Exception {
         TestEnd end = dialAndAnswer(part, replacement);

@@ -16,10 +16,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Frames of RFC 6455, in pieces of any size. */
+/** Tests decoding RFC 6455 frames that arrive in chunks of any size. */
 class WebSocketCodecTests {
 
-    /** Notes what it is told: data of one kind that comes at once is one entry. */
+    /** Records control events in a list and concatenates all data. */
     private static final class Notes implements WebSocketCodec.Listener {
 
         final List<String> told = new ArrayList<>();
@@ -109,19 +109,19 @@ class WebSocketCodecTests {
 
     @ParameterizedTest(name = "{1}")
     @CsvSource({
-        "8200, a frame of a client is not masked",
-        "c28000000000, a frame has bits of an extension that was not agreed to",
-        "838000000000, a frame is of the unknown kind 3",
-        "8b8000000000, a frame is of the unknown kind 11",
-        "098000000000, a control frame is in parts or too long",
-        "89fe007e00000000, a control frame is in parts or too long",
-        "808000000000, 'a message begins within another, or goes on without one'",
-        "028000000000828000000000, 'a message begins within another, or goes on without one'",
-        "82ffffffffffffffffff00000000, a frame has a length below 0",
-        "88810000000000, a reason to close has half a code",
+        "8200, a client frame is not masked",
+        "c28000000000, a frame sets the bits of an extension that was not negotiated",
+        "838000000000, a frame has the unknown opcode 3",
+        "8b8000000000, a frame has the unknown opcode 11",
+        "098000000000, a control frame is fragmented or too long",
+        "89fe007e00000000, a control frame is fragmented or too long",
+        "808000000000, 'a message begins inside another message, or a continuation frame has no" + " message to continue'",
+        "028000000000828000000000, 'a message begins inside another message, or a continuation frame" + " has no message to continue'",
+        "82ffffffffffffffffff00000000, a frame has a negative length",
+        "88810000000000, a close frame has an incomplete code",
         "88830000000003e8c3, the text of a close frame must be UTF-8",
-        "818100000000ff, a text is no UTF-8",
-        "818100000000c3, a text ends within a character"
+        "818100000000ff, a text message is not valid UTF-8",
+        "818100000000c3, a text message ends in the middle of a character"
     })
     void whatTheRulesForbidIsNamed(String hex, String problem) {
         assertThatThrownBy(() -> read(HexFormat.of().parseHex(hex), 100))
@@ -168,6 +168,6 @@ class WebSocketCodecTests {
     void aServerDoesNotMask() {
         WebSocketCodec reader = new WebSocketCodec(false, new Notes());
         assertThatThrownBy(() -> reader.read(ByteBuffer.wrap(frame(0x82, new byte[1], 1))))
-                .hasMessage("a frame of a server is masked");
+                .hasMessage("a server frame is masked");
     }
 }

@@ -38,7 +38,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** The lease is an hour, so a recovery that waits for it or for a poll fails. */
+/** The lease is one hour, so these tests fail if a recovery waits for the lease to expire or for a poll. */
 @SpringBootTest(
         webEnvironment = SpringBootTest.WebEnvironment.NONE,
         properties = {
@@ -112,7 +112,7 @@ class OperationCrashesTests {
             events.add("cancel");
         }
 
-        /** Not durable itself. */
+        /** This operation is not durable; only its steps are. */
         @AtomicOperation(name = "insist")
         public void insist(Order order) {
             Throwable unused = catchThrowable(() -> steps.reserve(order));
