@@ -13,17 +13,18 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The product as it is today, or as it was released, with the samples of this package.
+ * The current or a released build of the product, together with the samples in this package.
  *
- * @param application owner of its rows in tables that have a column for it; empty if the release does not know that column
+ * @param application the owner of its rows in tables that have an application column; empty if the release does not
+ *     know that column
  */
 record Build(String name, ClassLoader classes, String application) {
 
     static final String APPLICATION = "box-office";
 
-    static final Build TODAY = new Build("today's product", Build.class.getClassLoader(), APPLICATION);
+    static final Build TODAY = new Build("current build", Build.class.getClassLoader(), APPLICATION);
 
-    /** A build with the jars of a release. It has all other libraries from this module. */
+    /** Returns a build that uses the jars of a release. All other libraries come from this module. */
     static Build released(String release, String application) throws IOException {
         Path jars = Path.of("released", release);
         return new Build(
@@ -48,12 +49,12 @@ record Build(String name, ClassLoader classes, String application) {
         Object unused = call(Sample.class, step, sample.name(), store.connections(), application);
     }
 
-    /** Calls a static method of this build's copy of a class. No other method of the class has that name. */
+    /** Calls a static method on this build's version of a class. The method name must be unique in the class. */
     @Nullable
     Object call(Class<?> type, String name, Object... arguments) throws Exception {
         Thread thread = Thread.currentThread();
         ClassLoader usual = thread.getContextClassLoader();
-        // Spring reads the scripts for Redis, and the auto-configurations, through it
+        // Spring loads the Redis scripts and the auto-configurations through the context class loader
         thread.setContextClassLoader(classes);
         try {
             Method method = Stream.of(classes.loadClass(type.getName()).getDeclaredMethods())
@@ -74,7 +75,7 @@ record Build(String name, ClassLoader classes, String application) {
         return name;
     }
 
-    /** Has everything of ours from its own jars, and nothing of today's. */
+    /** Loads all of the product's classes from the released jars, and none from the current build. */
     private static final class ReleasedClasses extends URLClassLoader {
 
         ReleasedClasses(URL[] jars) {
@@ -97,7 +98,7 @@ record Build(String name, ClassLoader classes, String application) {
             return name.startsWith("io/coordination/") ? findResource(name) : super.getResource(name);
         }
 
-        /** Hides the lists of today's auto-configurations and factories. */
+        /** Hides the current build's lists of auto-configurations and factories. */
         @Override
         public Enumeration<URL> getResources(String name) throws IOException {
             String todaysStarter = JobTable.class

@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/** The data directory of an instance. Its sample is a copy. */
+/** The data directory of an instance. Its sample is a copy of the directory. */
 record Directory(Path connections) implements Store {
 
     @Override

@@ -9,7 +9,7 @@ import io.coordination.lock.StaleTokenException;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** The largest tokens that the guard has seen. */
+/** The highest tokens that the guard has seen. */
 final class FenceSample {
 
     private static final long SEEN = Long.MAX_VALUE - 1_024;

@@ -7,7 +7,7 @@ import java.util.List;
 /**
  * A version of the data that the product stores.
  *
- * @param writer the first release that stores it so
+ * @param writer the first release that writes this format
  */
 record Format(int version, Build writer) {
 

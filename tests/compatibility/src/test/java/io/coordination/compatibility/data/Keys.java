@@ -11,7 +11,10 @@ import org.springframework.data.redis.connection.RedisConnectionFactory;
 import org.springframework.data.redis.core.HashOperations;
 import org.springframework.data.redis.core.StringRedisTemplate;
 
-/** The keys in a Redis. Each has a hash: its sample has the key in brackets, and a line for each field. Further lines of a value begin with a tab. */
+/**
+ * The keys in a Redis server, each of which holds a hash. The sample contains the key in brackets, followed by one line
+ * per field. Continuation lines of a value start with a tab.
+ */
 record Keys(RedisConnectionFactory connections) implements Store {
 
     @Override

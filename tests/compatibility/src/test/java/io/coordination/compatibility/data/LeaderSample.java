@@ -48,7 +48,7 @@ final class LeaderSample {
                     .as("term of the next leader")
                     .isGreaterThan(before * FencingToken.BLOCK);
             assertThat(LockSamples.ask(leases, LEADER))
-                    .as("answer to another instance that wants " + LEADER)
+                    .as("response to another instance that requests " + LEADER)
                     .isInstanceOf(Busy.class);
         }
     }

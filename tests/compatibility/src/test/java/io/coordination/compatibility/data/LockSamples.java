@@ -21,13 +21,13 @@ import java.util.List;
 /** Locks that an instance holds, and for which others wait. */
 final class LockSamples {
 
-    /** A lease that is held whenever a sample is read. */
+    /** A lease that is still held whenever a sample is read. */
     static final Duration FOR_A_CENTURY = Duration.ofDays(36_500);
 
-    /** A lease that is over whenever a sample is read, also where the clock is wrong by years. */
+    /** A lease that has expired whenever a sample is read, even if the clock is off by years. */
     static final Duration UNTIL_HALF_A_CENTURY_AGO = Duration.ofDays(-18_250);
 
-    /** Databases may take some of them for the same text. */
+    /** Some databases may treat several of these as the same string. */
     static final List<Resource> RESOURCES = List.of(
             Resource.named("report"),
             Resource.of("seat", "A-12"),
@@ -108,16 +108,16 @@ final class LockSamples {
         assertThat(granted(leases, request(EXPIRED, SECOND, FOR_A_CENTURY)))
                 .as("next token of " + EXPIRED)
                 .isGreaterThan(token);
-        assertThat(leases.renew(before)).as("renewal of the lease before").isEqualTo(new RenewAnswer.NotHeld());
+        assertThat(leases.renew(before)).as("renewal of the previous lease").isEqualTo(new RenewAnswer.NotHeld());
     }
 
-    /** The name of the thread says the token, so that {@link #endHeld} knows it. */
+    /** Stores the token in the thread name, so that {@link #endHeld} can verify it. */
     static void hold(BlockingLeaseStore leases, Resource resource) throws Exception {
         long token = granted(leases, request(resource, FIRST, FOR_A_CENTURY));
         granted(leases, new LeaseRequest(resource, FIRST, FOR_A_CENTURY, holder(token), new Moment(0, 0)));
     }
 
-    /** Ends a lease that has to be held until then, and returns its token base. */
+    /** Verifies that a lease is still held, ends it, and returns its token base. */
     static long endHeld(BlockingLeaseStore leases, Resource resource) throws Exception {
         LeaseRequest holder = request(resource, FIRST, FOR_A_CENTURY);
         assertThat(leases.renew(holder)).as("renewal of " + resource).isEqualTo(new Renewed(holder.sentAt(), false));
@@ -125,7 +125,7 @@ final class LockSamples {
         leases.release(resource, SECOND);
         long token = granted(leases, holder);
         assertThat(other)
-                .as("answer to another instance that wants " + resource)
+                .as("response to another instance that requests " + resource)
                 .isInstanceOfSatisfying(
                         Busy.class,
                         busy -> assertThat(busy.holder())
@@ -134,7 +134,7 @@ final class LockSamples {
         return token;
     }
 
-    /** What another instance is told that wants a lock. */
+    /** Returns the response that another instance gets when it requests the lock. */
     static AcquireAnswer ask(BlockingLeaseStore leases, Resource resource) throws Exception {
         return leases.acquire(request(resource, SECOND, FOR_A_CENTURY));
     }
@@ -142,7 +142,7 @@ final class LockSamples {
     private static long granted(BlockingLeaseStore leases, LeaseRequest request) throws Exception {
         AcquireAnswer answer = leases.acquire(request);
         assertThat(answer)
-                .as("answer to " + request.holder() + ", which wants " + request.resource())
+                .as("response to " + request.holder() + ", which requests " + request.resource())
                 .isInstanceOf(Granted.class);
         return ((Granted) answer).tokenBase();
     }

@@ -17,7 +17,9 @@ import org.springframework.data.redis.connection.RedisConnectionFactory;
 import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** Packets that the store does not keep. Copies of 0.2 send them to these channels, and listen there. */
+/**
+ * Packets that the store does not persist. Instances of release 0.2 send them to these channels, and listen on them.
+ */
 class MailboxChannelsTests {
 
     private final List<String> received = new CopyOnWriteArrayList<>();
@@ -50,7 +52,7 @@ class MailboxChannelsTests {
 
     private void assertArrives(Mailbox mailbox, Consumer<String> sendAsReleased) {
         mailbox.open(received::add);
-        // Packets are lost until the mailbox listens
+        // Packets are lost until the mailbox is listening
         Awaitility.await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
             sendAsReleased.accept(mailbox.address());
             mailbox.send(List.of(new Mailbox.Packet(mailbox.address(), "today")));

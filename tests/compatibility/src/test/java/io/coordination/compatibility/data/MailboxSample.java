@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** Packets that wait in the table for a copy without a direct link. */
+/** Packets that wait in the table for an instance without a direct link. */
 final class MailboxSample {
 
     private static final String RECEIVER = "0123456789abcdef0123456789abcdef";
@@ -27,7 +27,7 @@ final class MailboxSample {
 
     static void arrives(Product product) {
         Mailbox mailbox = mailbox(product);
-        // Each mailbox draws its own address
+        // Each mailbox generates its own random address
         new JdbcTemplate(product.database())
                 .update("update coordination_mailbox set receiver = ? where receiver = ?", mailbox.address(), RECEIVER);
         List<String> received = new ArrayList<>();

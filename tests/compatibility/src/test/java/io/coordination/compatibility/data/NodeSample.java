@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.peer.DataDirectory;
 
-/** What an instance with a vote knows after a restart: its incarnation, and a bound of the tokens it has granted. */
+/**
+ * The state that a voter keeps across a restart: its incarnation, and an upper bound on the tokens that it has granted.
+ */
 final class NodeSample {
 
     private static final long BOUND = (1L << 53) - 1;
@@ -21,7 +23,7 @@ final class NodeSample {
 
     static void isKept(Product product) {
         try (DataDirectory directory = open(product)) {
-            assertThat(directory.stored()).as("bound of tokens").isEqualTo(BOUND);
+            assertThat(directory.stored()).as("token ceiling").isEqualTo(BOUND);
             assertThat(directory.nextIncarnation(0)).as("next incarnation").isEqualTo(BOX_B.incarnation() + 1);
         }
     }

@@ -17,7 +17,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import javax.sql.DataSource;
 import org.awaitility.Awaitility;
 
-/** An instance of any {@link Build} on PostgreSQL, with one ticket for one lock. It never polls. It uses only the API of 0.1. */
+/**
+ * An instance of any {@link Build} on PostgreSQL, with one ticket for one lock. It never polls, and uses only the API
+ * of release 0.1.
+ */
 final class NotifiedInstance implements AutoCloseable {
 
     static final String KEY = "ada-lovelace-4711";
@@ -49,13 +52,13 @@ final class NotifiedInstance implements AutoCloseable {
         store.release(ACCOUNT, request.ticket());
     }
 
-    /** Whether a wake-up for the lock has come since the last call. */
+    /** Returns whether a wake-up for the lock has arrived since the last call. */
     boolean wasWoken() {
         awaitNotifications();
         return heard.remove(ACCOUNT);
     }
 
-    /** Notifications keep their order, so all earlier ones have come when a marker has. */
+    /** Notifications keep their order, so all earlier ones have arrived once a marker has. */
     private void awaitNotifications() {
         Resource marker = Resource.of("marker", UUID.randomUUID().toString());
         Awaitility.await().atMost(PATIENCE).pollInterval(Duration.ofMillis(10)).until(() -> {

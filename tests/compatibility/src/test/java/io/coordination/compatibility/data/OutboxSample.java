@@ -15,7 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
 
-/** Durable messages of an instance that has ended: one that it had sent, and one that it had not. */
+/** Durable messages of a terminated instance: one that it had sent, and one that it had not. */
 final class OutboxSample {
 
     private static final String TOPIC = "Verkäufe 'heute'";
@@ -45,7 +45,7 @@ final class OutboxSample {
         Set<String> claimed = outbox.claim(rows, BOX_B, List.of(ID, new MessageId(BOX_B, 1)));
         assertThat(claimed).as("messages that another instance takes over").hasSize(2);
         outbox.remove(claimed);
-        assertThat(outbox.owners()).as("owners after all is handled").isEmpty();
+        assertThat(outbox.owners()).as("owners after all messages are handled").isEmpty();
         assertThat(outbox(product, "bar").first(BOX_A, 10))
                 .as("messages of another application")
                 .hasSize(1);

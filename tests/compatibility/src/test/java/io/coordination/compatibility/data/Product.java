@@ -18,7 +18,10 @@ import java.time.Duration;
 import javax.sql.DataSource;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 
-/** The product on one store, as {@link Store#connections()} has it. Without an application it uses only constructors of 0.1. */
+/**
+ * The product on one store, as provided by {@link Store#connections()}. Without an application name, it uses only the
+ * constructors of release 0.1.
+ */
 record Product(Object connections, String application) {
 
     static final ProcessId BOX_A = new ProcessId("box-a", 1_783_000_000_000L);
@@ -48,9 +51,9 @@ record Product(Object connections, String application) {
                 database(),
                 lockTable(),
                 Duration.ofSeconds(30),
-                // Without wake-ups it does not tell whether others wait
+                // Without wake-ups, the store does not report whether others are waiting
                 new SharedWakeUps(BOX_A, text -> {}));
-        // As at each start
+        // The starter runs this check at every startup
         leases.check();
         return leases;
     }

@@ -11,7 +11,7 @@ import io.coordination.redis.RedisRegistry;
 import java.time.Duration;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 
-/** The entries through which copies find each other. */
+/** The registry entries through which instances discover each other. */
 final class RegistrySample {
 
     private static final String CLUSTER = "Kasse";
@@ -30,7 +30,7 @@ final class RegistrySample {
     static void isListed(Product product) {
         Registry registry = registry(product, CLUSTER);
         assertThat(registry.list())
-                .as("registered copies")
+                .as("registered instances")
                 .extracting(
                         Registry.Entry::process,
                         Registry.Entry::details,
@@ -38,9 +38,9 @@ final class RegistrySample {
                                 .toDays())
                 .containsExactly(tuple(BOX_B, DETAILS, LockSamples.FOR_A_CENTURY.toDays()));
         registry.remove(RUNNING);
-        assertThat(registry.list()).as("registered copies after a removal").isEmpty();
+        assertThat(registry.list()).as("registered instances after a removal").isEmpty();
         assertThat(registry(product, "staging").list())
-                .as("registered copies of another cluster")
+                .as("registered instances of another cluster")
                 .extracting(Registry.Entry::process)
                 .containsExactly(BOX_A);
     }

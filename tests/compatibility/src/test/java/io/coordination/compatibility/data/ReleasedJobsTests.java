@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** An application of release 0.2 and one of today have the same job, as during a rolling update. */
+/** An application on release 0.2 and one on the current build have the same job, as during a rolling update. */
 class ReleasedJobsTests {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -60,7 +60,7 @@ class ReleasedJobsTests {
         assertThat(jobs.warning()).get().asString().contains("R__coordination_tables.sql");
     }
 
-    /** Returns the jobs of today's instance. */
+    /** Returns the jobs of the instance on the current build. */
     private ScheduledJobs assertRunsTakeTurns(Store store) throws Exception {
         Job old = new Job();
         Job today = new Job();
@@ -75,7 +75,7 @@ class ReleasedJobsTests {
         return jobs;
     }
 
-    /** Prolongs a run of {@code holder} until the scheduler of {@code other} has called the job three times. */
+    /** Blocks a run of {@code holder} until the scheduler of {@code other} has called the job three times. */
     private void assertWaitsFor(Job holder, Job other) {
         CountDownLatch end = new CountDownLatch(1);
         holder.endOfNextRun.set(end);
@@ -83,7 +83,7 @@ class ReleasedJobsTests {
             await(() -> holder.endOfNextRun.get() == null);
             int calls = other.calls.get();
             await(() -> other.calls.get() >= calls + 3);
-            assertThat(overlaps).as("runs that began during another one").hasValue(0);
+            assertThat(overlaps).as("runs that started during another run").hasValue(0);
         } finally {
             end.countDown();
         }

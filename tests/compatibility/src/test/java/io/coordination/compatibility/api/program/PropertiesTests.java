@@ -34,7 +34,7 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
-/** An application that reads the settings of its starter. */
+/** An application that reads the starter's settings. */
 class PropertiesTests {
 
     private final ApplicationContextRunner application = new ApplicationContextRunner()
@@ -220,7 +220,9 @@ class PropertiesTests {
                         CoordinationProperties.SchemaInitialization.NEVER);
     }
 
-    /** Applications name them to exclude them, or to be configured before or after them. */
+    /**
+     * Applications reference these classes to exclude them, or to order their own configuration before or after them.
+     */
     @Test
     void autoConfigurationsCanBeNamed() {
         List<Supplier<?>> all = List.of(

@@ -136,7 +136,7 @@ class StateMachinesTests {
         AtomicStateManager<Order, Event> order = managers.start(definition, "order 17");
         try {
             order.fire(Event.PAY).orThrow();
-            throw new AssertionError("The card is not valid.");
+            throw new AssertionError("Expected the transition to fail because the card is not valid.");
         } catch (TransitionFailedException refused) {
             assertThat(refused.result().status()).isEqualTo(TransitionStatus.GUARD_REJECTED);
         }
@@ -207,7 +207,7 @@ class StateMachinesTests {
         store.isAway = true;
         try {
             here.of(definition, "17");
-            throw new AssertionError("The store is away.");
+            throw new AssertionError("Expected a failure because the store is unavailable.");
         } catch (SharedStateException unknown) {
             assertThat(unknown).hasMessageContaining("17");
         }
@@ -222,7 +222,7 @@ class StateMachinesTests {
         @Override
         public StoredState load(String machine, String key) throws Exception {
             if (isAway) {
-                throw new java.io.IOException("out of reach");
+                throw new java.io.IOException("The store is unreachable.");
             }
             return states.get(machine + key);
         }

@@ -39,7 +39,7 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-/** The author of a store or of a transport checks it with what {@code coordination-test} has. */
+/** The author of a store or transport verifies it with the contracts in {@code coordination-test}. */
 class StoreContractsTests {
 
     private static final class LocalStore implements StoreUnderTest {

@@ -1,6 +1,6 @@
 /**
- * A program that uses the whole public API of release 0.1, as applications do. It never changes to make a build pass: what
- * it cannot do any more, other programs cannot do either.
+ * A program that uses the whole public API of release 0.1, as applications do. It must never be changed to make a build
+ * pass: a change that breaks this program also breaks other programs.
  */
 @NullMarked
 package io.coordination.compatibility.api.program;

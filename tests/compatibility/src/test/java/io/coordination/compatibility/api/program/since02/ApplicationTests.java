@@ -120,7 +120,9 @@ class ApplicationTests {
                 .isEqualTo(new MessageProperties.Topic(null, null, null, null, null, Publishing.DURABLE));
     }
 
-    /** Applications name them to exclude them, or to be configured before or after them. */
+    /**
+     * Applications reference these classes to exclude them, or to order their own configuration before or after them.
+     */
     @Test
     void autoConfigurationsCanBeNamed() {
         assertThat(List.of(

@@ -54,7 +54,7 @@ import org.springframework.jdbc.datasource.embedded.EmbeddedDatabase;
 import org.springframework.jdbc.datasource.embedded.EmbeddedDatabaseBuilder;
 import org.springframework.jdbc.datasource.embedded.EmbeddedDatabaseType;
 
-/** Copies that find each other and link, without auto-configuration. */
+/** Instances that discover each other and link, without auto-configuration. */
 class DiscoveredCopiesTests {
 
     private static final ProcessId ONE = new ProcessId("one", 1);

@@ -32,7 +32,7 @@ import net.javacrumbs.shedlock.core.SimpleLock;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Locks that an application inspects, and that code for ShedLock and Spring Integration takes. */
+/** Locks that an application inspects, and that code written for ShedLock or Spring Integration acquires. */
 class LocksTests {
 
     private static final Resource SEAT = Resource.named("seat");

@@ -61,7 +61,7 @@ import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 import redis.embedded.RedisServer;
 
-/** The stores of one application among several, without auto-configuration. */
+/** The stores of one application that shares them with others, without auto-configuration. */
 class StoresTests {
 
     private static final ProcessId SELF = new ProcessId("shop-a", 1);
@@ -216,7 +216,7 @@ class StoresTests {
         List<String> received = new CopyOnWriteArrayList<>();
         Mailbox.Packet packet = new Mailbox.Packet(mailbox.address(), "hello");
         mailbox.open(received::add);
-        // Packets are lost until the mailbox listens
+        // Packets are lost until the mailbox is listening
         soon().until(() -> {
             mailbox.send(List.of(new Mailbox.Packet(packet.to(), packet.text())));
             return received.contains("hello");

@@ -1,4 +1,6 @@
-/** The part of the program that uses what release 0.2 added to the public API. It never changes to make a build pass. */
+/**
+ * The part of the program that uses the public API added in release 0.2. It must never be changed to make a build pass.
+ */
 @NullMarked
 package io.coordination.compatibility.api.program.since02;
 
