@@ -39,7 +39,7 @@ class ResourceTests {
         for (String half : List.of("\uD83D", "\uDD11", "\uDD11\uD83D", "a\uD83Db")) {
             assertThatIllegalArgumentException()
                     .isThrownBy(() -> Resource.of("seat", half))
-                    .withMessageContaining("lock key has no half surrogate pairs")
+                    .withMessageContaining("lock key must not contain unpaired surrogates")
                     .withMessageContaining("\\ud");
         }
     }

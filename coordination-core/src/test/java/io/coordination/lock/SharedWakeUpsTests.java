@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Wake-ups of version 1, as released states send them. */
+/** Verifies version 1 of the wake-up format, as sent by released versions. */
 class SharedWakeUpsTests {
 
     private static final Resource SEAT = Resource.of("seat", "A-12");

@@ -19,7 +19,7 @@ class ThreadFramesTests {
         try (var locks = DistributedLockManager.inThisJvm()) {
             for (int step = 0; step < 5_000; step++) {
                 if (open.size() < random.nextInt(20)) {
-                    // Refused unless it is free, or an open frame is found
+                    // Succeeds only if the lock is free or an open frame holds it
                     Lease lease = locks.acquire(Resource.of("seat", "" + random.nextInt(5)), once);
                     open.add(new Entered(lease, lease.enter()));
                 } else if (!open.isEmpty()) {

@@ -94,7 +94,7 @@ class TurnExecutorTests {
 
     @Test
     void aTimeOutIsToldAtOnceAndUndoneAfterTheBodyHasLeft() throws Exception {
-        // The clock stands still until the body has begun
+        // The clock does not advance until the body has started
         AtomicLong micros = new AtomicLong();
         try (AtomicOperationExecutor timed = new OperationExecutorBuilder()
                 .timeSource(() -> new Moment(1_000 * micros.get(), micros.get()))
@@ -134,7 +134,7 @@ class TurnExecutorTests {
                 latch.await();
                 return;
             } catch (InterruptedException ignored) {
-                // what the test is about
+                // Ignoring the interrupt is the point of the test
             }
         }
     }
@@ -228,7 +228,7 @@ class TurnExecutorTests {
         AtomicInteger inside = new AtomicInteger();
         AtomicInteger most = new AtomicInteger();
         List<OperationHandle<?>> handles = new ArrayList<>();
-        // The queue has room for all, however late the workers are
+        // The queue has capacity for all of them, however slow the workers are
         for (int i = 0; i < 900; i++) {
             handles.add(executor.submit(Operation.of("one", context -> {
                 most.accumulateAndGet(inside.incrementAndGet(), Math::max);

@@ -19,7 +19,7 @@ class DataDirectoryTests {
         try (DataDirectory directory = open("box-a")) {
             assertThat(directory.stored()).isZero();
             assertThat(directory.raise(1_000)).isCompleted();
-            // A bound that is no higher changes nothing.
+            // A lower bound has no effect
             assertThat(directory.raise(500)).isCompleted();
         }
         try (DataDirectory directory = open("box-a")) {
@@ -56,8 +56,8 @@ class DataDirectoryTests {
         }
         assertThatThrownBy(() -> open("box-b"))
                 .isInstanceOf(DataDirectoryException.class)
-                .hasMessageContaining("is that of box-a, and this is box-b");
-        // Whoever was refused does not keep it.
+                .hasMessageContaining("belongs to box-a, but this instance is box-b");
+        // The rejected instance must not keep the directory locked
         try (DataDirectory directory = open("box-a")) {
             assertThat(directory.stored()).isEqualTo(7);
         }
@@ -68,7 +68,7 @@ class DataDirectoryTests {
         Files.writeString(temporary.resolve("token-ceiling"), "box-a\n12x\n");
         assertThatThrownBy(() -> open("box-a"))
                 .isInstanceOf(DataDirectoryException.class)
-                .hasMessageContaining("does not hold what was stored there");
+                .hasMessageContaining("does not contain the expected data");
     }
 
     @Test
@@ -83,7 +83,7 @@ class DataDirectoryTests {
     @Test
     void aBoundThatCannotBeStoredFails() throws IOException {
         try (DataDirectory directory = open("box-a")) {
-            // In the way of the file that is written first.
+            // Block the path of the temporary file that is written first
             Files.createDirectories(temporary.resolve("token-ceiling.new").resolve("full"));
             assertThat(directory.raise(9).toCompletableFuture()).isCompletedExceptionally();
             assertThat(directory.stored()).isZero();

@@ -14,7 +14,7 @@ class PeerGroupTests {
         PeerGroup group =
                 new PeerGroup(List.of("box-c", "box-a", "box-b"), Duration.ofSeconds(10), Duration.ofSeconds(1), true);
         assertThat(group.fingerprint())
-                .as("Instances of two releases share no lock if their fingerprints differ.")
+                .as("Instances of two releases cannot share locks if their fingerprints differ.")
                 .isEqualTo(0x5b45_4fcb_8d5a_c0afL);
     }
 

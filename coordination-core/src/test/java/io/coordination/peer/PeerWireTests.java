@@ -65,11 +65,11 @@ class PeerWireTests {
                 .isEqualTo(encode(new Stale(SEAT, STAMP, new Standing(sorted, 7))));
     }
 
-    /** The figures of {@code docs/wire.md}. */
+    /** Verifies the sizes documented in {@code docs/wire.md}. */
     @Test
     void typicalMessagesAreSmall() {
         assertThat(size("ask, first")).as("Ask").isEqualTo(43);
-        assertThat(size("ask, held")).as("Ask that renews").isEqualTo(46);
+        assertThat(size("ask, held")).as("renewal").isEqualTo(46);
         assertThat(size("free")).as("Free").isEqualTo(36);
         assertThat(size("grant")).as("Grant").isEqualTo(80);
         assertThat(size("queued, behind another")).as("Queued").isEqualTo(97);
@@ -102,19 +102,19 @@ class PeerWireTests {
     void whatNoReaderWouldTakeIsNotWritten() {
         Ticket own = new Ticket(4, BOX_A);
         refuses(ask(STAMP, new Ticket(4, new ProcessId("box-c", 1)), 6, LEASE), "ticket of box-c/1");
-        refuses(ask(new Moment(-1, 0), own, 6, LEASE), "it is -1");
+        refuses(ask(new Moment(-1, 0), own, 6, LEASE), "but is -1");
         refuses(ask(STAMP, own, -1, LEASE), "The base -1");
-        refuses(ask(STAMP, own, MessageWriter.MOST_BASE + 1, LEASE), "cannot become a token");
+        refuses(ask(STAMP, own, MessageWriter.MOST_BASE + 1, LEASE), "is out of range for a token");
         refuses(ask(STAMP, own, 6, Duration.ofNanos(-1)), "PT-0.000000001S");
-        refuses(ask(STAMP, own, 6, MessageWriter.LONGEST_DURATION.plusNanos(1)), "length");
-        refuses(ask(STAMP, own, 6, Duration.ofSeconds(Long.MAX_VALUE)), "length");
-        refuses(new Free(SEAT, STAMP, "half \uD83D"), "half a character");
-        refuses(new Free(SEAT, STAMP, "x".repeat(129)), "it has 129");
+        refuses(ask(STAMP, own, 6, MessageWriter.LONGEST_DURATION.plusNanos(1)), "A duration to be sent");
+        refuses(ask(STAMP, own, 6, Duration.ofSeconds(Long.MAX_VALUE)), "A duration to be sent");
+        refuses(new Free(SEAT, STAMP, "half \uD83D"), "unpaired surrogate");
+        refuses(new Free(SEAT, STAMP, "x".repeat(129)), "but has 129");
         Map<String, Long> sixteen = new TreeMap<>();
         for (int i = 0; i <= PeerGroup.MOST_VOTERS; i++) {
             sixteen.put("voter-" + i, 1L);
         }
-        refuses(new Stale(SEAT, STAMP, new Standing(sixteen, 0)), "it is 16");
+        refuses(new Stale(SEAT, STAMP, new Standing(sixteen, 0)), "but is 16");
     }
 
     @Test
@@ -175,7 +175,7 @@ class PeerWireTests {
 
     private static String malformed(byte[] bytes) {
         try {
-            throw new AssertionError("It was read: " + PeerWire.decode(BOX_A, "box-b", Body.of(bytes)));
+            throw new AssertionError("Expected a malformed message, but decoded: " + PeerWire.decode(BOX_A, "box-b", Body.of(bytes)));
         } catch (MalformedMessageException e) {
             return String.valueOf(e.getMessage());
         }

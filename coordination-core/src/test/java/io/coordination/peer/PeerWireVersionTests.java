@@ -10,7 +10,9 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Version 1 is what a build before this one wrote: these bytes never change. What has to change is version 2. */
+/**
+ * Version 1 is the format that earlier builds wrote, so these bytes must never change. Any change requires a version 2.
+ */
 class PeerWireVersionTests {
 
     private static final Map<String, Body> VERSION_1 = WireLines.of(PeerWireVersionTests.class, "wire-version-1.txt");

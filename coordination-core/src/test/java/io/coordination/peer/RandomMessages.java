@@ -24,10 +24,10 @@ import java.util.SplittableRandom;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Messages of every kind that may be sent, from typical values to the extremes; a seed decides. */
+/** Generates valid messages of every kind from a seed, with values that range from typical to extreme. */
 final class RandomMessages {
 
-    /** Of one, two, three and four bytes in UTF-8, and the one that stands for what cannot be read. */
+    /** Characters of one to four bytes in UTF-8, including the replacement character. */
     private static final int[] CHARACTERS = {'a', 'Z', '-', ' ', 'é', 'ß', '界', 0xFFFD, 0xFFFF, 0x1F511, 0x10FFFF};
 
     private final SplittableRandom random;
@@ -160,7 +160,7 @@ final class RandomMessages {
         return Duration.ofNanos(natural(MessageWriter.LONGEST_DURATION.toNanos()));
     }
 
-    /** Of all lengths in bits, and often the least or the most. */
+    /** Returns a non-negative number of any bit length, biased toward zero and the maximum. */
     private long natural(long most) {
         int kind = random.nextInt(8);
         if (kind == 0) {
@@ -177,7 +177,7 @@ final class RandomMessages {
         return random.nextBoolean();
     }
 
-    /** Begins with a character that can be seen, if it has to have one. */
+    /** Returns a random string, which starts with a visible character unless it may be empty. */
     private String text(int least, int most) {
         int length = least + (int) natural(most - least);
         StringBuilder text = new StringBuilder(least == 0 ? "" : "x");

@@ -24,7 +24,7 @@ class StatePartsTests {
 
     private static final ProcessId FROM = new ProcessId("box-b", Long.MAX_VALUE);
 
-    /** Three bytes in UTF-8, the most that one character of Java can need. */
+    /** Takes three bytes in UTF-8, the maximum for a single Java {@code char}. */
     private static final String WIDE = "界";
 
     @Test
@@ -42,11 +42,11 @@ class StatePartsTests {
             int bytes = bytes(parts.get(i));
             assertThat(bytes).isLessThanOrEqualTo(StateParts.MOST_BYTES);
             assertThat(bytes + bytes(parts.get(i + 1).subList(0, 1)))
-                    .as("with one more")
+                    .as("size with one more lease")
                     .isGreaterThan(StateParts.MOST_BYTES);
         }
         assertThat(parts.subList(0, parts.size() - 1))
-                .as("so that as many parts as a reader takes hold as many leases as a voter has")
+                .as("the maximum number of parts must be able to hold all of a voter's leases")
                 .allMatch(part -> part.size() >= StateParts.LEAST_LEASES);
     }
 

@@ -21,10 +21,10 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Messages as three voters send them, and those at the edges, by what they are. */
+/** Named sample messages: typical traffic between three voters, and edge cases. */
 final class WireSamples {
 
-    /** In the summer of 2026. */
+    /** A time in the summer of 2026. */
     private static final long MICROS = 1_783_000_000_000_000L;
 
     private static final long MILLIS = MICROS / 1_000;
@@ -35,7 +35,7 @@ final class WireSamples {
     private static final ProcessId BOX_C = new ProcessId("box-c", MILLIS - 7_100_000);
     private static final Resource SEAT = Resource.of("seat", "A-12");
 
-    /** Two hours after the process began. */
+    /** Two hours after the process started. */
     private static final Moment STAMP = new Moment(7_300_000_123_456L, MICROS);
 
     private static final Duration LEASE = Duration.ofSeconds(10);

@@ -19,7 +19,7 @@ class EffectQueueTests {
     void effectsOfSeveralThreadsRunOneAtATimeAndInTheOrderOfEach() throws Exception {
         AtomicBoolean busy = new AtomicBoolean();
         AtomicBoolean overlapped = new AtomicBoolean();
-        // Plain fields: that each effect sees what the one before wrote is part of what is promised.
+        // Deliberately not volatile: the queue guarantees that each effect sees the writes of the previous one
         int[] lastOf = new int[THREADS];
         boolean[] outOfOrder = {false};
         CountDownLatch go = new CountDownLatch(1);

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class RelayTests {
 
-    /** Calls of threads that have not come yet. */
+    /** Workers that were requested but have not started yet. */
     private final Queue<Runnable> called = new ArrayDeque<>();
 
     private final List<Integer> done = new ArrayList<>();
@@ -35,7 +35,7 @@ class RelayTests {
     void theNextThreadIsCalledBeforeATaskBegins() {
         Relay relay = new Relay(called::add);
         relay.execute(() -> {
-            // While this one blocks, say
+            // Simulate the next worker running while this task blocks
             assertThat(called).hasSize(1);
             called.remove().run();
             done.add(1);

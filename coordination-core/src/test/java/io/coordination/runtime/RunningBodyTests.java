@@ -19,7 +19,7 @@ class RunningBodyTests {
     @Test
     void anInterruptOfOuterWorkThatInnerWorkTookForItsOwnComesBackWhenItLeaves() {
         outer.interrupt();
-        assertThat(Thread.interrupted()).as("taken by the inner work").isTrue();
+        assertThat(Thread.interrupted()).as("consumed by the inner work").isTrue();
         inner.leave();
         assertThat(Thread.currentThread().isInterrupted()).isTrue();
     }

@@ -22,7 +22,7 @@ class SanitizingLoggerTests {
     private final ListAppender<ILoggingEvent> lines = new ListAppender<>() {
         @Override
         protected void append(ILoggingEvent line) {
-            // Logback finds the caller only while it is on the stack
+            // Logback can determine the caller only while it is still on the stack
             line.getCallerData();
             super.append(line);
         }

@@ -104,7 +104,7 @@ class TlsSessionTests {
     void theKeyExchangeUsesACurveThatFipsAllows() throws SSLException {
         pass(client, server, atServer);
 
-        // The key share in the server's hello: type 51, its length, and the group 23, which is P-256
+        // The key share in the ServerHello: type 51, its length, and group 23, which is P-256
         assertThat(copy(server.drain()).array()).containsSequence(0, 51, 0, 69, 0, 23);
     }
 

@@ -12,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What passes as locked, and what is said where something is not as expected. */
+/** Verifies which calls pass {@code assertLocked}, and the failure messages of those that do not. */
 class AssertLockedTests {
 
     private static final Duration SHORT = Duration.ofMillis(20);
@@ -83,8 +83,7 @@ class AssertLockedTests {
         assertThatThrownBy(() -> other.assertLocked("seat", 12, () -> {}))
                 .isInstanceOf(AssertionError.class)
                 .hasMessage(
-                        "Expected the call to take the lock \"seat\" [12], but it took none."
-                                + " An annotated method takes its lock when it is called on a bean of the application, from outside of it.");
+                        "Expected the call to take the lock \"seat\" [12], but it took none." + " An annotated method takes its lock only when it is called on a bean of the" + " application, from outside that bean.");
     }
 
     @Test
@@ -104,8 +103,7 @@ class AssertLockedTests {
                 SEAT,
                 lease -> assertThatThrownBy(() -> other.assertLocked("seat", 12, () -> sell(SEAT)))
                         .isInstanceOf(AssertionError.class)
-                        .hasMessage("Expected the call to take the lock \"seat\" [12], but it took none:"
-                                + " the application has it since before the call."));
+                        .hasMessage("Expected the call to take the lock \"seat\" [12], but it took none: the" + " application already held it before the call."));
     }
 
     @Test
@@ -115,7 +113,7 @@ class AssertLockedTests {
                 }))
                 .isInstanceOf(AssertionError.class)
                 .hasMessageStartingWith(
-                        "Expected the call to give the lock \"seat\" [12] back, but the application still has it.");
+                        "Expected the call to release the lock \"seat\" [12], but the application" + " still holds it.");
     }
 
     @Test
@@ -145,9 +143,7 @@ class AssertLockedTests {
                 SEAT,
                 lease -> assertThatThrownBy(() -> other.holds("seat", 12))
                         .isInstanceOf(IllegalStateException.class)
-                        .hasMessage("The application has the lock \"seat\" [12] and does not give it back, so the other"
-                                + " instance cannot hold it. Let it hold the lock before the application wants it, or take it"
-                                + " away."));
+                        .hasMessage("The application holds the lock \"seat\" [12] and does not release it, so the" + " other instance cannot hold it. Let the other instance hold the lock before" + " the application requests it, or take it away."));
     }
 
     @Test
@@ -157,8 +153,6 @@ class AssertLockedTests {
                 lease -> assertThatThrownBy(() -> other.takesAway("seat", 12))
                         .isInstanceOf(IllegalStateException.class)
                         .hasMessage(
-                                "The application does not have the lock \"seat\" [12], so the other instance cannot take"
-                                        + " it away. The application has \"seat\" [13]. Take it away while the method runs: in"
-                                        + " something that it calls, or on another thread."));
+                                "The application does not hold the lock \"seat\" [12], so the other" + " instance cannot take it away. The application holds \"seat\" [13]." + " Take it away while the method runs: from code that the method calls," + " or on another thread."));
     }
 }

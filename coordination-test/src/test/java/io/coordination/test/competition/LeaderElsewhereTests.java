@@ -13,7 +13,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The application leads exactly when the test lets it. */
+/** Verifies that the application is the leader exactly when the test allows it. */
 class LeaderElsewhereTests {
 
     private final Arbiter arbiter = new Arbiter(Monitor.PATIENCE);

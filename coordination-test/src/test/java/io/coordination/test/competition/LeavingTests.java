@@ -13,13 +13,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.platform.commons.support.AnnotationSupport;
 
-/** Tests that share an application do not disturb each other: those that run twice are each the test before for the other run. */
+/**
+ * Verifies that tests that share an application do not affect each other. Some tests run twice, so that each run checks
+ * the cleanup after the other.
+ */
 @WithOtherInstance
 class LeavingTests {
 
     private static final Resource SEAT = Resource.named("seat");
 
-    /** From here on the tests of this class have the same one. */
+    /** Requesting the other instance here makes all tests of this class share it. */
     @BeforeAll
     static void share(OtherInstance other) {
         assertThat(other).isNotNull();

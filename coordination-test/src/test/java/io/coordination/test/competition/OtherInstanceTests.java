@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What a test can have the other instance do, and what becomes of the application. */
+/** Tests the actions of the other instance and their effects on the application. */
 @WithOtherInstance
 @Timeout(60)
 class OtherInstanceTests {
@@ -139,7 +139,7 @@ class OtherInstanceTests {
                     .isInstanceOfSatisfying(
                             LockNotAcquiredException.class,
                             refused -> assertThat(refused.reason()).isEqualTo(Reason.STORE_UNAVAILABLE))
-                    .hasMessageContaining("the test has cut the application off");
+                    .hasMessageContaining("the test has disconnected the application from the store");
             before.ensureHeld();
         }
 

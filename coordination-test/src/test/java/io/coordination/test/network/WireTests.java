@@ -12,7 +12,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The faults are faults. */
+/** Verifies that the simulated network faults take effect. */
 class WireTests {
 
     private static final int A_WHILE = 200;

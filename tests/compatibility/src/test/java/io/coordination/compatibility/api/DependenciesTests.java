@@ -20,7 +20,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.w3c.dom.Document;
 import org.w3c.dom.Node;
 
-/** Programs compile with the libraries that a release brought along. The POM in each released jar lists them. */
+/**
+ * Verifies that each module keeps the transitive dependencies of its releases, because programs compile against them.
+ * The POM in each released jar lists them.
+ */
 class DependenciesTests {
 
     private static final String PASSED_ON =
@@ -39,8 +42,7 @@ class DependenciesTests {
                 released.removeAll(dependencies(Path.of("../..", module), PASSED_ON + "[not(exclusions)]"));
                 released.forEach(
                         library -> lost.add(
-                                module + " " + release + " gave its users " + library
-                                        + ", so their programs may need it. Keep it in the scope compile, not optional, and without exclusions."));
+                                module + " " + release + " exposed " + library + " to its users, so their programs may need it." + " Keep it in the compile scope, not optional, and without exclusions."));
             }
         }
         assertThat(lost).withFailMessage(() -> String.join("\n", lost)).isEmpty();

@@ -10,7 +10,7 @@ import javax.lang.model.util.ElementFilter;
 import javax.lang.model.util.Elements;
 import javax.lang.model.util.Types;
 
-/** Which methods of supertypes a method overrides or implements. */
+/** Finds the supertype methods that a method overrides or implements. */
 final class Overrides {
 
     private final Types types;

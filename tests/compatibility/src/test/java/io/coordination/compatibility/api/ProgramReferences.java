@@ -16,8 +16,8 @@ import javax.lang.model.element.Modifier;
 import javax.lang.model.util.ElementFilter;
 
 /**
- * What the sources of a program name, call, implement or override. Asks the compiler and not class files: those do not name the
- * constants that the compiler has put in.
+ * Collects the elements that a program's sources reference, call, implement or override. It uses the compiler rather
+ * than class files, because class files do not mention inlined constants.
  */
 final class ProgramReferences extends TreePathScanner<Void, Void> {
 

@@ -16,17 +16,19 @@ import java.util.jar.JarFile;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The jars of a release, and the part of the program that is written for what the release added. */
+/** The jars of a release, and the part of the program that covers the API added in that release. */
 record Released(String name) {
 
     private static final Path FOLDER = Path.of("released");
     private static final String PROGRAM = Released.class.getPackageName() + ".program";
 
-    /** Public types that are not promised. The list is in the POM, where the comparison of the jars reads it too. */
+    /**
+     * Public types without a compatibility guarantee. The list is in the POM, where the jar comparison also reads it.
+     */
     private static final Set<String> INTERNAL =
             Set.of(System.getProperty("internal.types").split(";"));
 
-    /** The oldest first. */
+    /** Returns all releases, oldest first. */
     static List<Released> all() {
         return list(FOLDER).stream()
                 .map(folder -> new Released(folder.getFileName().toString()))
@@ -78,12 +80,12 @@ record Released(String name) {
         return names;
     }
 
-    /** Whether this is an internal type, or the signature of a member that cannot be used without one. */
+    /** Whether the string names an internal type, or is the signature of a member that cannot be used without one. */
     static boolean isInternal(String signature) {
         return INTERNAL.stream().anyMatch(signature::contains);
     }
 
-    /** The class path of the tests, with the released jars instead of today's. */
+    /** Returns the test class path, with the released jars in place of the current build. */
     List<Path> classPath() {
         Set<Path> today = Stream.of(ProcessId.class, VirtualTime.class, WithLock.class)
                 .map(Released::location)

@@ -14,7 +14,7 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
 /**
- * The program, compiled with the released jars.
+ * The program, compiled against the released jars.
  *
  * @param unused the public types and members that it does not use
  */
@@ -47,8 +47,7 @@ record ReleasedCompilation(List<String> unused) {
                 .map(Object::toString)
                 .collect(Collectors.joining("\n"));
         if (!errors.isEmpty()) {
-            throw new AssertionError("The program for " + release + " does not compile with the jars of that release"
-                    + ". It may use only what they have; newer features have tests elsewhere.\n" + errors);
+            throw new AssertionError("The program for " + release + " does not compile against the jars of that release." + " It must use only the API of that release; test newer features elsewhere.\n" + errors);
         }
     }
 }

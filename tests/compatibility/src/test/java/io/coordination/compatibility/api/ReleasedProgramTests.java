@@ -27,8 +27,9 @@ import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 
 /**
- * The tests in the package {@code program} are a program that uses the whole public API of each release. Here they are
- * compiled with the jars of that release, and run with today's: so does an application that gets a newer version without a build.
+ * The tests in the package {@code program} form a program that uses the whole public API of each release. This class
+ * compiles them against the jars of that release and runs them against the current build, like an application that is
+ * upgraded without being recompiled.
  */
 @ParameterizedClass(name = "{0}")
 @MethodSource("io.coordination.compatibility.api.Released#all")
@@ -54,10 +55,7 @@ class ReleasedProgramTests {
     @Test
     void theProgramUsesEverythingThatIsPublic() {
         assertThat(compilation.unused())
-                .withFailMessage(() -> "The program does not use what " + release + " has:\n"
-                        + String.join("\n", compilation.unused())
-                        + "\nUse it in a test of the package " + release.programPackage()
-                        + " that fits: it could break unseen.")
+                .withFailMessage(() -> "The program does not use these members of " + release + ":\n" + String.join("\n", compilation.unused()) + "\nUse them in a suitable test in the package " + release.programPackage() + ", or they could break unnoticed.")
                 .isEmpty();
     }
 
@@ -75,15 +73,15 @@ class ReleasedProgramTests {
         assertThat(summary.getSummary().getTestsFoundCount()).isPositive();
         assertThat(summary.getSummary().getFailures())
                 .withFailMessage(() -> summary.getSummary().getFailures().stream()
-                        .map(failure -> failure.getTestIdentifier().getDisplayName()
-                                + " fails when it is compiled with "
-                                + release + " and run with today's product. So do applications. Bring back what"
-                                + " it misses.\n" + Throwables.getStackTrace(failure.getException()))
+                        .map(failure -> failure.getTestIdentifier().getDisplayName() + " fails when it is compiled against " + release + " and run against the current build, so applications would fail too." + " Restore the API that it needs.\n" + Throwables.getStackTrace(failure.getException()))
                         .collect(Collectors.joining("\n")))
                 .isEmpty();
     }
 
-    /** Those of earlier releases have run with the classes that were compiled for them. */
+    /**
+     * Selects only this release's tests. The tests of earlier releases have already run with the classes compiled for
+     * them.
+     */
     private LauncherDiscoveryRequest allTests(ClassLoader program) throws Exception {
         List<ClassSelector> tests = new ArrayList<>();
         try (Stream<Path> files =
@@ -99,7 +97,10 @@ class ReleasedProgramTests {
         return LauncherDiscoveryRequestBuilder.request().selectors(tests).build();
     }
 
-    /** Has the program from its folder, though the class path has it too, and everything else from the class path. */
+    /**
+     * Loads the program from its folder, even though it is also on the class path, and everything else from the class
+     * path.
+     */
     private static final class ProgramLoader extends URLClassLoader {
 
         ProgramLoader(Path classes, ClassLoader others) throws MalformedURLException {

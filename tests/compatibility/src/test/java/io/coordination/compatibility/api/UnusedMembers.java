@@ -10,7 +10,7 @@ import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
 
-/** The public types and members of the released state that a program does not use. */
+/** Finds the public types and members of a release that a program does not use. */
 final class UnusedMembers {
 
     private static final Set<String> OF_EVERY_ENUM = Set.of("values", "valueOf");
@@ -53,7 +53,7 @@ final class UnusedMembers {
                 && !Released.isInternal(element + " " + element.asType());
     }
 
-    /** Such a member is there as long as the type keeps its supertypes, which the comparison of the jars sees to. */
+    /** An inherited member exists as long as the type keeps its supertypes, which the jar comparison verifies. */
     private boolean isInherited(Element member, TypeElement type) {
         return member instanceof ExecutableElement method
                 && (!overrides.of(method).isEmpty()

@@ -1,4 +1,4 @@
-/** Programs that were written for a released state: they compile and run with every later one. */
+/** Verifies that programs written for a release compile and run with every later version. */
 @NullMarked
 package io.coordination.compatibility.api;
 
