@@ -31,7 +31,7 @@ class VectorClockManagerTests {
     void aMessageMayBeHandledOnceWhatItsSenderHadHandledWas() {
         assertThat(receive("b", "b:1,c:1")).isEqualTo(new Buffered<>("c", 1));
         assertThat(self.buffered()).isEqualTo(1);
-        assertThat(receive("d", "d:1")).as("which nothing happened before").isEqualTo(handled("d:1"));
+        assertThat(receive("d", "d:1")).as("a message without dependencies").isEqualTo(handled("d:1"));
         assertThat(receive("c", "c:1")).isEqualTo(handled("c:1", "b:1,c:1"));
         assertThat(self.buffered()).isZero();
     }
@@ -59,7 +59,7 @@ class VectorClockManagerTests {
         self.stamp();
         assertThat(receive("b", "b:1")).as("handled").isEqualTo(new Duplicate<>());
         assertThat(receive("c", "c:2")).as("held back").isEqualTo(new Duplicate<>());
-        assertThat(receive("self", "self:1")).as("its own").isEqualTo(new Duplicate<>());
+        assertThat(receive("self", "self:1")).as("own message").isEqualTo(new Duplicate<>());
         assertThat(self.buffered()).isEqualTo(1);
     }
 
@@ -76,9 +76,9 @@ class VectorClockManagerTests {
     @Test
     void whatCannotHaveHappenedIsRefused() {
         self.stamp();
-        assertThat(receive("b", "c:1")).as("does not count itself").isEqualTo(new Refused<>(Why.IMPOSSIBLE));
-        assertThat(receive("b", "b:1,self:2")).as("handled what was not sent").isEqualTo(new Refused<>(Why.IMPOSSIBLE));
-        assertThat(receive("self", "self:2")).as("was never sent").isEqualTo(new Refused<>(Why.IMPOSSIBLE));
+        assertThat(receive("b", "c:1")).as("the stamp does not count its own message").isEqualTo(new Refused<>(Why.IMPOSSIBLE));
+        assertThat(receive("b", "b:1,self:2")).as("depends on a message that was never sent").isEqualTo(new Refused<>(Why.IMPOSSIBLE));
+        assertThat(receive("self", "self:2")).as("own message that was never sent").isEqualTo(new Refused<>(Why.IMPOSSIBLE));
         assertThat(receive("b", "b:1,self:1")).isEqualTo(handled("b:1,self:1"));
     }
 
@@ -92,7 +92,7 @@ class VectorClockManagerTests {
         assertThat(receive("b", "b:3")).as("held back").isEqualTo(new Duplicate<>());
         assertThat(self.buffered()).isEqualTo(ROOM);
         assertThat(receive("b", "b:1")).isEqualTo(handled("b:1", "b:2", "b:3", "b:1,c:1"));
-        assertThat(receive("b", "b:4")).as("handed over again").isEqualTo(handled("b:4"));
+        assertThat(receive("b", "b:4")).as("redelivered").isEqualTo(handled("b:4"));
     }
 
     @Test
@@ -123,10 +123,10 @@ class VectorClockManagerTests {
         assertThat(self.buffered()).isZero();
         assertThat(self.remove("c")).isEmpty();
         assertThat(receive("c", "c:2")).isEqualTo(new Refused<>(Why.UNKNOWN_MEMBER));
-        assertThat(receive("b", "b:2,c:9")).as("sent before it was known").isEqualTo(handled("b:2,c:9"));
+        assertThat(receive("b", "b:2,c:9")).as("sent before the departure was known").isEqualTo(handled("b:2,c:9"));
     }
 
-    /** Another one may not know yet that c has left, and may still get its message. */
+    /** Another member may not know yet that c has left, and may still receive c's message. */
     @Test
     void whatAMemberThatHasLeftSentStillHappenedBefore() {
         VectorClockManager<String> other = new VectorClockManager<>("d", List.of("self", "c"));
@@ -142,7 +142,7 @@ class VectorClockManagerTests {
         self.remove("c");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> self.add("c"))
-                .withMessageContaining("\"c\" has left for good");
+                .withMessageContaining("\"c\" has left permanently");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> self.remove("self"))
                 .withMessageContaining("\"self\"");
@@ -152,7 +152,7 @@ class VectorClockManagerTests {
     void thereIsRoomForAtLeastOneMessage() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new VectorClockManager<>("a", List.of(), 0))
-                .withMessageContaining("was to be 0");
+                .withMessageContaining("must be at least 1 message, but was 0");
     }
 
     @Test
@@ -167,12 +167,12 @@ class VectorClockManagerTests {
             refused += conversation.refused();
             repeated += conversation.repeated();
         }
-        assertThat(waited).as("messages that came too early").isGreaterThan(10_000);
-        assertThat(refused).as("messages there was no room for").isGreaterThan(1_000);
-        assertThat(repeated).as("messages that came twice").isGreaterThan(10_000);
+        assertThat(waited).as("messages that arrived too early").isGreaterThan(10_000);
+        assertThat(refused).as("messages refused because the buffer was full").isGreaterThan(1_000);
+        assertThat(repeated).as("duplicate messages").isGreaterThan(10_000);
     }
 
-    /** The message says its own stamp. */
+    /** Uses the stamp itself as the message payload. */
     private Reception<String> receive(String sender, String stamp) {
         return self.receive(sender, VectorClock.parse(stamp), stamp);
     }

@@ -47,7 +47,7 @@ class VectorClockTests {
         assertThat(one.merge(VectorClock.of(Map.of("a", 1L, "b", 2L, "c", 0L)))).hasToString("a:3,b:2");
         assertThat(one.merge(VectorClock.empty())).isEqualTo(one);
         assertThat(VectorClock.empty().merge(one)).isEqualTo(one);
-        assertThat(one).as("is as it was").hasToString("a:3,b:1");
+        assertThat(one).as("the original is unchanged").hasToString("a:3,b:1");
     }
 
     @Test
@@ -149,16 +149,16 @@ class VectorClockTests {
     void bytesThatNoClockWritesAreRefused() {
         refuses("it ends too early");
         refuses("it ends too early", 1, 1, 'a', 0x80);
-        refuses("cannot be in the 2 bytes", 1, 1, 'a');
-        refuses("cannot be in the 3 bytes", 2, 1, 'a', 1);
-        refuses("cannot be in the 0 bytes", 0xFF, 0xFF, 0xFF, 0xFF, 7);
+        refuses("cannot fit into the 2 bytes", 1, 1, 'a');
+        refuses("cannot fit into the 3 bytes", 2, 1, 'a', 1);
+        refuses("cannot fit into the 0 bytes", 0xFF, 0xFF, 0xFF, 0xFF, 7);
         refuses("is above", 0xFF, 0xFF, 0xFF, 0xFF, 0xFF, 1);
         refuses("is above", 1, 1, 'a', 0xFF, 0xFF, 0xFF, 0xFF, 0xFF, 0xFF, 0xFF, 0xFF, 0xFF, 1);
         refuses("1 bytes are left over", 1, 1, 'a', 1, 1);
         refuses("not sorted", 2, 1, 'b', 1, 1, 'a', 1);
         refuses("not sorted", 2, 1, 'a', 1, 1, 'a', 1);
         refuses("no events", 1, 1, 'a', 0);
-        refuses("no UTF-8", 1, 1, 0xFF, 1);
+        refuses("not valid UTF-8", 1, 1, 0xFF, 1);
         refuses("1 to 256 characters", 2, 0, 1, 2, 'a', 'b', 1);
     }
 
@@ -178,7 +178,7 @@ class VectorClockTests {
                 List.of("", "x".repeat(VectorClock.LONGEST_NAME + 1), "line\nbreak", "half \uD83D", "\uDD11")) {
             assertThatIllegalArgumentException()
                     .isThrownBy(() -> VectorClock.of(Map.of(bad, 1L)))
-                    .withMessageContaining("The name of a member has");
+                    .withMessageContaining("The name of a member must");
             assertThatIllegalArgumentException().isThrownBy(() -> VectorClock.among(List.of(bad)));
             assertThatIllegalArgumentException().isThrownBy(() -> NOTHING.next(bad));
         }

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Bytes that are nearly messages, or not at all; a seed decides. */
+/** Generates corrupted messages and random bytes, deterministically from a seed. */
 public final class Damage {
 
     private static final byte[][] NUMBERS = {
@@ -23,13 +23,13 @@ public final class Damage {
     private final SplittableRandom random;
     private final List<Body> messages;
 
-    /** @param messages of which others are made */
+    /** @param messages the valid messages to mutate */
     public Damage(long seed, List<Body> messages) {
         this.random = new SplittableRandom(seed);
         this.messages = List.copyOf(messages);
     }
 
-    /** One of them, damaged once or several times. */
+    /** Returns one of the messages with one or more mutations. */
     public Body next() {
         byte[] bytes = message();
         int times = 1 + (random.nextInt(3) == 0 ? random.nextInt(6) : 0);
@@ -58,7 +58,7 @@ public final class Damage {
         };
     }
 
-    /** The end of another message. */
+    /** Replaces the end of the bytes with the end of another message. */
     private byte[] withOther(byte[] bytes, int place) {
         byte[] other = message();
         return joined(Arrays.copyOf(bytes, place), from(other, Math.min(place, other.length)), new byte[0]);

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A link between two copies of release 0.2. The file has the bytes that this release wrote. */
+/** Tests a link between two instances of release 0.2. The resource file contains the bytes that this release wrote. */
 class EncryptedFramesTests {
 
     private static final Map<String, Body> RELEASED = WireLines.of(EncryptedFramesTests.class, "format-2.txt");

@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Greetings and proofs of version 1, as released states send them. They never change: another greeting is version 2. */
+/**
+ * Tests the greetings and proofs of version 1, as released versions send them. They must never change; a different
+ * greeting requires version 2.
+ */
 class LinkVersionTests {
 
     private static final Moment NOW = new Moment(0, 1_783_000_000_000_000L);

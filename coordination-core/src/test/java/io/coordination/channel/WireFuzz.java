@@ -8,15 +8,18 @@ import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.Map;
 
-/** Whatever comes is read as a message that has exactly these bytes, or refused in words; nothing else happens. */
+/**
+ * Verifies that any input is either read as a message that encodes to exactly the same bytes, or rejected with an
+ * explanation.
+ */
 public final class WireFuzz {
 
-    /** More with {@code -Dwire.inputs}, from another {@code -Dwire.seed}. */
+    /** Set {@code -Dwire.inputs} for more inputs, and {@code -Dwire.seed} for different inputs. */
     private static final int INPUTS = Integer.getInteger("wire.inputs", 30_000);
 
     private static final long SEED = Long.getLong("wire.seed", 1);
 
-    /** Of objects for each byte that came: a lease of nine bytes is seven objects. */
+    /** The allocation limit per input byte. A lease of nine bytes becomes seven objects. */
     private static final long MOST_ALLOCATED_PER_BYTE = 64;
 
     private static final long MOST_ALLOCATED_APART = 16 * 1024;
@@ -27,27 +30,27 @@ public final class WireFuzz {
         this.codec = codec;
     }
 
-    /** Reads a message, and writes it again. */
+    /** Reads a message and writes it back. */
     @FunctionalInterface
     public interface Codec {
         Body again(Body body) throws MalformedMessageException;
     }
 
-    /** From {@code -Dwire.seed}. */
+    /** Returns the seed set by {@code -Dwire.seed}. */
     public static long seed() {
         return SEED;
     }
 
-    /** Of messages like these, damaged in many ways, some are messages and most are not. */
+    /** Mutates the given messages in many ways, and verifies that some results are still valid and most are not. */
     public void damaged(List<Body> messages) {
         Damage damage = new Damage(SEED, messages);
         int read = 0;
         for (int i = 0; i < INPUTS; i++) {
             read += isRead(damage.next(), i) ? 1 : 0;
         }
-        System.out.printf("wire: %,d damaged messages, of which %,d are messages%n", INPUTS, read);
-        assertThat(read).as("some damage is not noticed").isGreaterThan(INPUTS / 100);
-        assertThat(INPUTS - read).as("most damage is").isGreaterThan(INPUTS / 2);
+        System.out.printf("wire: %,d mutated messages, of which %,d are valid%n", INPUTS, read);
+        assertThat(read).as("mutated messages that are still valid").isGreaterThan(INPUTS / 100);
+        assertThat(INPUTS - read).as("mutated messages that are rejected").isGreaterThan(INPUTS / 2);
     }
 
     private boolean isRead(Body body, int input) {
@@ -65,10 +68,13 @@ public final class WireFuzz {
         }
     }
 
-    /** Inputs made to do harm are refused for the reason that follows their name, and little is allocated for them. */
+    /**
+     * Verifies that each malicious input is rejected with the reason that follows its name, and causes little
+     * allocation.
+     */
     public void nasty(Map<String, Body> inputs) {
         inputs.forEach((name, body) -> assertThat(refusal(body)).as(name).contains(name.split(" -> ", 2)[1]));
-        // Classes are loaded by then.
+        // All classes have been loaded by now, so they do not count as allocations.
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         inputs.forEach((name, body) -> {
             long before = threads.getCurrentThreadAllocatedBytes();
@@ -81,7 +87,7 @@ public final class WireFuzz {
 
     private String refusal(Body body) {
         try {
-            return fail("It was read: " + WireLines.hex(codec.again(body)));
+            return fail("The input was accepted: " + WireLines.hex(codec.again(body)));
         } catch (MalformedMessageException refused) {
             return String.valueOf(refused.getMessage());
         }

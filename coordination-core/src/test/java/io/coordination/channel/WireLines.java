@@ -11,12 +11,12 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 
-/** Files of messages: on each line what it is, a colon, and its bytes in hex, with spaces as it pleases. */
+/** Reads message files. Each line has a name, a colon, and the message bytes in hex, optionally separated by spaces. */
 public final class WireLines {
 
     private WireLines() {}
 
-    /** @param test beside whose class the file is */
+    /** @param test the class in whose package the file is located */
     public static Map<String, Body> of(Class<?> test, String file) {
         Map<String, Body> lines = new LinkedHashMap<>();
         for (String line : read(test, file).lines().toList()) {
@@ -30,18 +30,18 @@ public final class WireLines {
                                     line.substring(0, colon),
                                     Body.of(HexFormat.of().parseHex(hex)))
                             != null) {
-                throw new IllegalArgumentException("In " + file + ", this line has no name of its own: " + line);
+                throw new IllegalArgumentException("In " + file + ", this line has a missing or duplicate name: " + line);
             }
         }
         return lines;
     }
 
-    /** Fails with the name of the message if a build writes other bytes than released ones. */
+    /** Fails with the name of the message if this build writes different bytes than the released builds. */
     public static void assertWrittenAsReleased(Map<String, Body> written, Map<String, Body> released) {
         assertThat(written).as("written messages").containsOnlyKeys(released.keySet());
         released.forEach((name, body) -> assertThat(hex(written.get(name)))
                 .as(
-                        "The message \"%s\" has changed. Released instances read only version 1: offer version 2 beside it.",
+                        "The message \"%s\" has changed. Released instances read only version 1: add" + " version 2 instead of changing it.",
                         name)
                 .isEqualTo(hex(body)));
     }

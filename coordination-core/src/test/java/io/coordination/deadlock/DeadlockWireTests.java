@@ -69,7 +69,7 @@ class DeadlockWireTests {
         assertThat(read).isEqualTo(all.subList(0, read.size()));
     }
 
-    /** A part of its resources would make a wait look stuck that is not. */
+    /** Reporting only some of its resources could make a wait appear stuck when it is not. */
     @Test
     void aWaitThatFitsIntoNoBodyIsLeftOut() {
         assertThat(DeadlockWire.write(answer("t", longResources(1_000)))).isEmpty();

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** The own thread holds A and waits for B. The other instance reports the opposite. */
+/** A local thread holds A and waits for B. The other instance reports the opposite. */
 class KnownHoldsTests {
 
     private static final Resource A = Resource.named("a");

@@ -30,7 +30,10 @@ import java.util.regex.Pattern;
 import javax.crypto.KeyAgreement;
 import org.junit.jupiter.api.Test;
 
-/** Registrations and packets as copies of release 0.2 write them into the store. These texts never change. */
+/**
+ * Tests the registrations and packets that instances of release 0.2 write to the store. These formats must never
+ * change.
+ */
 class ReleasedCopiesTests {
 
     private static final String HERE = "a".repeat(32);

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Packets of processes that have not proved who they are. */
+/** Tests the limits on packets from unauthenticated processes. */
 class StoreBoundsTests {
     private static final String HERE = "f".repeat(32);
     private static final String FULL = Base64.getEncoder()
@@ -166,7 +166,7 @@ class StoreBoundsTests {
         public void closed(String reason) {}
     }
 
-    /** A mailbox, and no direct links. */
+    /** A mailbox without direct links. */
     private static final class Store implements Mailbox, Transport {
         private Consumer<String> receiver;
         private Runnable duringFirstSend = () -> {};

@@ -22,7 +22,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Version 1 is what a build before this one wrote: these bytes never change. What has to change is version 2. */
+/**
+ * Tests version 1 against the bytes that an earlier build wrote. These bytes must never change; any change requires
+ * version 2.
+ */
 class ElectionWireTests {
 
     private static final long MILLIS = 1_783_000_000_000L;

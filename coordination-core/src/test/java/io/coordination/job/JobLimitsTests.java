@@ -68,7 +68,7 @@ class JobLimitsTests {
                 .withMessageStartingWith("The delay of a job must be");
     }
 
-    /** The stored id of a schedule comes from its text, so another text would begin all schedules anew. */
+    /** The stored id of a schedule is derived from its text, so a different text would restart all schedules. */
     @Test
     void theTextOfAScheduleHasWholeMilliseconds() {
         assertThat(new FixedRate(Duration.ofNanos(1_500_900_000)).text()).isEqualTo("fixedRate PT1.5S");

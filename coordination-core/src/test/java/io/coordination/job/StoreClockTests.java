@@ -14,7 +14,7 @@ class StoreClockTests {
 
     private static final long MILLISECOND = 1_000_000;
 
-    /** The time of the store when the monotonic clock was at zero. */
+    /** The store's time when the monotonic clock was zero. */
     private static final Instant ORIGIN = Instant.parse("2026-01-01T00:00:00Z");
 
     private final StoreClock clock = new StoreClock(new Moment(0, ORIGIN.toEpochMilli() * 1_000));

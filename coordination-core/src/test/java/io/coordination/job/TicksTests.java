@@ -81,7 +81,7 @@ class TicksTests {
         assertThat(searches).hasValueLessThan(30);
     }
 
-    /** Small numbers are frequent, so that times coincide. */
+    /** Favors small values, so that times often coincide. */
     private Instant unevenTime() {
         return at(random.nextLong(1L << random.nextInt(1, 36)));
     }

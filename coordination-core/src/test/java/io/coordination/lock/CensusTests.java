@@ -13,7 +13,7 @@ class CensusTests {
         assertThat(census.admit()).isNull();
         assertThat(census.admit()).isNull();
         assertThat(census.admit()).isSameAs(Refusal.FULL);
-        assertThat(census.admit()).as("a refusal takes no place").isSameAs(Refusal.FULL);
+        assertThat(census.admit()).as("a refusal does not use a slot").isSameAs(Refusal.FULL);
         census.settled();
         assertThat(census.admit()).isNull();
     }

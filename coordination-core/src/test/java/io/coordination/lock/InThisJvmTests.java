@@ -20,14 +20,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The manager as a user has it: real threads, the clocks of this machine. */
+/** Tests the manager as applications use it, with real threads and the system clocks. */
 @Timeout(60)
 class InThisJvmTests {
 
     private static final Resource SEAT = Resource.of("seat", "A-12");
     private static final LockOptions ONCE = LockOptions.defaults().withWaitAtMost(Duration.ZERO);
 
-    /** Fewer where this test is run many times over, on changed code. */
+    /** Reduced for mutation testing, which runs this test many times. */
     private static final int NAMES = Integer.getInteger("names.count", 100_000);
 
     private final DistributedLockManager locks = DistributedLockManager.inThisJvm();
@@ -50,16 +50,16 @@ class InThisJvmTests {
         try (DistributedLockManager decorated = builder.build()) {
             CompletableFuture<String> lost = new CompletableFuture<>();
             Lease first = decorated.acquire(SEAT);
-            request.set("of the listener");
+            request.set("listener request");
             first.onLost(loss -> lost.complete(request.get()));
-            request.set("of the waiter");
+            request.set("waiter request");
             CompletableFuture<String> second =
                     decorated.acquireAsync(SEAT, decorated.optionsFor(SEAT)).thenApply(lease -> request.get());
-            request.set("of whoever revokes");
+            request.set("revoker request");
             decorated.revoke(SEAT);
 
-            assertThat(lost.get()).isEqualTo("of the listener");
-            assertThat(second.get()).isEqualTo("of the waiter");
+            assertThat(lost.get()).isEqualTo("listener request");
+            assertThat(second.get()).isEqualTo("waiter request");
         }
     }
 
@@ -301,7 +301,7 @@ class InThisJvmTests {
         assertThatThrownBy(failing::get).isInstanceOf(ExecutionException.class);
         assertThat(locks.locks()).isEmpty();
         CompletableFuture<Object> broken = locks.callAsync(SEAT, LockOptions.defaults(), lease -> {
-            throw new AssertionError("not even an exception");
+            throw new AssertionError("an error, not an exception");
         });
         assertThatThrownBy(broken::get).hasCauseInstanceOf(AssertionError.class);
         assertThat(locks.locks()).isEmpty();
@@ -396,7 +396,7 @@ class InThisJvmTests {
             small.acquire(Resource.named("one"));
             small.acquire(Resource.named("two"));
             assertThatThrownBy(() -> small.acquire(Resource.named("three")))
-                    .hasMessageContaining("as many waiters or resources");
+                    .hasMessageContaining("has reached its limit of waiters or resources");
         }
     }
 
@@ -436,7 +436,7 @@ class InThisJvmTests {
         }
     }
 
-    /** On virtual threads where the JDK has them. */
+    /** Uses virtual threads if the JDK supports them. */
     @Test
     void aThousandThreadsTakeTurns() throws Exception {
         AtomicInteger inside = new AtomicInteger();
@@ -475,7 +475,7 @@ class InThisJvmTests {
             }
             assertThat(store.size()).isLessThanOrEqualTo(LocalLeaseStore.FIRST_LOOK);
             assertThat(manager.locks()).isEmpty();
-            // Nothing in hand: a shut-down ends at once.
+            // No resources are held, so the shutdown completes immediately.
             assertThat(manager.shutDown()).isCompleted();
         }
     }

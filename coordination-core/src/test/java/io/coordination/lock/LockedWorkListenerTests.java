@@ -16,7 +16,7 @@ class LockedWorkListenerTests {
     private static final Resource SECOND = Resource.of("account", "2");
     private static final LockOptions OPTIONS = LockOptions.defaults();
 
-    /** For each call of the listener, how many locks were held. */
+    /** The number of locks held at each call of the listener. */
     private final List<Integer> calls = new ArrayList<>();
 
     private RuntimeException failure;
