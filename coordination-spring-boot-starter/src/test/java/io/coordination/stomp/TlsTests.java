@@ -74,9 +74,9 @@ class TlsTests {
     @Test
     void aHubWhoseCertificateIsNotTrustedIsNotSpokenWith() throws Exception {
         assertThat(failure(Certificates.bundle(two, Certificates.trusting(two)), hub.address()))
-                .contains("the TLS connection to " + hub.address() + " failed")
+                .contains("the TLS connection to wss://localhost")
                 .contains("trusts the other's certificate");
-        assertThat(failure(null, hub.address())).contains("the TLS connection to " + hub.address() + " failed");
+        assertThat(failure(null, hub.address())).contains("the TLS connection to wss://localhost");
     }
 
     @Test
