@@ -89,7 +89,7 @@ class CoroutineJobTests {
     }
 
     @Test
-    fun aFailureAfterASuspensionIsInTheHistory() = test {
+    fun failureAfterSuspensionIsRecordedInHistory() = test {
         eventually { Outcome.FAILED in outcomes("failing") }
 
         assertThat(outcomes("failing")).doesNotContain(Outcome.SUCCEEDED)
@@ -97,7 +97,7 @@ class CoroutineJobTests {
 
     @ParameterizedTest
     @ValueSource(strings = ["suspend", "flow"])
-    fun onlyTheLeaderRunsAndHasItsTermOnEveryThread(form: String) = test {
+    fun onlyLeaderRunsAndSeesItsTermOnEveryThread(form: String) = test {
         val (leader, follower) = leaderFirst()
 
         assertThat(leader.expire(form) { withContext(Dispatchers.IO) { leader.locks.current().orElseThrow().token() } })
@@ -108,7 +108,7 @@ class CoroutineJobTests {
 
     @ParameterizedTest
     @ValueSource(strings = ["suspend", "flow"])
-    fun aStepDownCancelsTheWorkAndWaitsForItsEnd(form: String) = test {
+    fun stepDownCancelsWorkAndWaitsForIt(form: String) = test {
         val (leader, follower) = leaderFirst()
         val lease = leader.coordinator.leadership("expiry").orElseThrow().lease()
         val work = SlowCleanUp()

@@ -25,20 +25,20 @@ class CoroutineListenerTests {
 
     @Service
     class Listeners(private val jdbc: JdbcTemplate) {
-        val heard = CopyOnWriteArrayList<Any>()
+        val received = CopyOnWriteArrayList<Any>()
 
         @CausalListener("suspending")
         suspend fun suspending(sold: Sold, message: ReceivedMessage<Sold>) {
-            withContext(Dispatchers.IO) { heard += message.payload() }
+            withContext(Dispatchers.IO) { received += message.payload() }
         }
 
         @CausalListener("flowing")
-        fun flowing(sold: Sold): Flow<Boolean> = flow { emit(withContext(Dispatchers.IO) { heard.add(sold) }) }
+        fun flowing(sold: Sold): Flow<Boolean> = flow { emit(withContext(Dispatchers.IO) { received.add(sold) }) }
 
         @CausalListener("locked")
         @WithLock(name = "seat", key = "#sold.number")
         suspend fun locked(sold: Sold) {
-            withContext(Dispatchers.IO) { heard += sold }
+            withContext(Dispatchers.IO) { received += sold }
         }
 
         @CausalListener("slow", timeout = "2s", attempts = 1)
@@ -46,7 +46,7 @@ class CoroutineListenerTests {
             try {
                 if (sold.number == 1) work.work()
             } finally {
-                heard += sold
+                received += sold
             }
         }
 
@@ -55,11 +55,11 @@ class CoroutineListenerTests {
             jdbc.update("insert into shipped values (?)", sold.number)
             yield()
             check(!failures.remove(sold))
-            heard += sold
+            received += sold
         }
     }
 
-    private val heard = instance.getBean<Listeners>().heard.apply { clear() }
+    private val received = instance.getBean<Listeners>().received.apply { clear() }
 
     private fun publish(topic: String, sold: Sold) = instance.getBean<CrossInstanceSynchronizer>().publish(topic, sold)
 
@@ -70,33 +70,33 @@ class CoroutineListenerTests {
 
         sales.forEach { publish(topic, it) }
 
-        eventually { heard.size >= sales.size }
-        assertThat(heard).isEqualTo(sales)
+        eventually { received.size >= sales.size }
+        assertThat(received).isEqualTo(sales)
     }
 
     @Test
-    fun aTimeoutCancelsTheListenerAndTheNextMessageWaitsForItsEnd() = test {
+    fun nextMessageWaitsForTimedOutListener() = test {
         publish("slow", Sold(1))
         publish("slow", Sold(2))
 
         work.cleaning.await()
         publish("suspending", Sold(0))
-        eventually { Sold(0) in heard }
+        eventually { Sold(0) in received }
         work.mayEnd.complete(Unit)
 
-        eventually { heard.size == 3 }
-        assertThat(heard).containsExactly(Sold(0), Sold(1), Sold(2))
+        eventually { received.size == 3 }
+        assertThat(received).containsExactly(Sold(0), Sold(1), Sold(2))
     }
 
     @Test
-    fun aFailureAfterASuspensionRollsTheTransactionBackAndIsRetried() = test {
+    fun failureAfterSuspensionRollsBackAndIsRetried() = test {
         val jdbc = instance.getBean<JdbcTemplate>()
         jdbc.execute("create table shipped (number int)")
         failures += Sold(7)
 
         publish("shipped", Sold(7))
 
-        eventually { heard.isNotEmpty() && jdbc.queryForList("select * from shipped").isNotEmpty() }
+        eventually { received.isNotEmpty() && jdbc.queryForList("select * from shipped").isNotEmpty() }
         assertThat(failures).isEmpty()
         assertThat(jdbc.queryForList("select * from shipped")).hasSize(1)
     }

@@ -128,7 +128,7 @@ class CoroutineLockTests {
 
     @ParameterizedTest
     @EnumSource
-    fun twoHundredCoroutinesOfTwoInstancesLoseNoUpdate(form: Form) = test {
+    fun concurrentCoroutinesOnTwoInstancesLoseNoUpdate(form: Form) = test {
         val jdbc = a.getBean<JdbcTemplate>()
         jdbc.update("insert into sales values (?, 0)", seat)
 
@@ -152,7 +152,7 @@ class CoroutineLockTests {
 
     @ParameterizedTest
     @EnumSource
-    fun waitersLeaveTheirOnlyThreadFreeAndGoOnInTheirContext(form: Form) = test {
+    fun waitersSuspendAndResumeInTheirOwnContext(form: Form) = test {
         Executors.newSingleThreadExecutor().asCoroutineDispatcher().use { single ->
             val thread = withContext(single) { Thread.currentThread() }
             val held = b.locks.acquire(resource)
@@ -173,7 +173,7 @@ class CoroutineLockTests {
 
     @ParameterizedTest
     @EnumSource
-    fun theLeaseFollowsTheCoroutineForEveryKindOfReEntry(form: Form) = test {
+    fun leaseFollowsCoroutineForEveryKindOfReentry(form: Form) = test {
         form.locked {
             val token = token()
             yield()
@@ -210,7 +210,7 @@ class CoroutineLockTests {
 
     @ParameterizedTest
     @EnumSource
-    fun aTransactionOnAnotherThreadCommitsOnlyUnderTheLease(form: Form) = test {
+    fun transactionOnAnotherThreadCommitsOnlyUnderLease(form: Form) = test {
         suspend fun insert(sold: Int) =
             withContext(Dispatchers.IO) {
                 a.getBean<TransactionTemplate>().executeWithoutResult {
@@ -233,7 +233,7 @@ class CoroutineLockTests {
 
     @ParameterizedTest
     @EnumSource
-    fun aLostLeaseIsBoundToLaterThreadsAndReportedAtTheEnd(form: Form) = test {
+    fun lostLeaseIsVisibleOnOtherThreadsAndReported(form: Form) = test {
         var onThread: Throwable? = null
 
         val failure = failureOf {
@@ -248,7 +248,7 @@ class CoroutineLockTests {
 
     @ParameterizedTest
     @EnumSource
-    fun aLossCancelsWorkThatAskedForIt(form: Form) = test {
+    fun leaseLossCancelsWorkWithOnLostInterrupt(form: Form) = test {
         val body: suspend () -> Any = {
             a.locks.revoke(resource)
             awaitCancellation()
@@ -268,7 +268,7 @@ class CoroutineLockTests {
 
     @ParameterizedTest
     @EnumSource
-    fun cancellationReleasesTheLockAfterTheCleanUp(form: Form) = test {
+    fun cancellationReleasesLockAfterCleanup(form: Form) = test {
         val work = SlowCleanUp()
         val holder = launch { form.locked { shop.throughProxy { work.work() } } }
         work.begun.await()
@@ -285,7 +285,7 @@ class CoroutineLockTests {
 
     @ParameterizedTest
     @EnumSource
-    fun cancellationEndsAWait(form: Form) = test {
+    fun cancellationEndsWait(form: Form) = test {
         val ran = CompletableDeferred<Unit>()
         b.locks.acquire(resource).use {
             val waiter = launch { form.locked { ran.complete(Unit) } }
@@ -299,7 +299,7 @@ class CoroutineLockTests {
 
     @ParameterizedTest
     @EnumSource
-    fun aCancellationAtAnyMomentLeavesNoLease(form: Form) = test {
+    fun cancellationAtAnyPointLeaksNoLease(form: Form) = test {
         repeat(300) { round ->
             val caller =
                 launch(if (round % 2 == 0) Dispatchers.Unconfined else Dispatchers.IO) { form.locked { yield() } }
@@ -312,7 +312,7 @@ class CoroutineLockTests {
 
     @ParameterizedTest
     @EnumSource
-    fun aCheckedExceptionReachesTheCallerAfterTheRelease(form: Form) = test {
+    fun checkedExceptionReachesCallerAfterRelease(form: Form) = test {
         assertThat(failureOf { form.locked { throw IOException("no paper") } })
             .isInstanceOf(IOException::class.java)
             .hasMessage("no paper")
@@ -320,7 +320,7 @@ class CoroutineLockTests {
     }
 
     @Test
-    fun aFlowHoldsTheLockWhileItIsCollected() = test {
+    fun flowHoldsLockWhileCollected() = test {
         val values = shop.values(seat)
         assertThat(isFree()).isTrue
 
@@ -331,7 +331,7 @@ class CoroutineLockTests {
 
     @ParameterizedTest(autoCloseArguments = false)
     @MethodSource("dispatchers")
-    fun aFlowHasItsLeaseAfterItsCollectorHasSuspended(dispatcher: CoroutineDispatcher) = test {
+    fun flowKeepsLeaseAfterCollectorSuspends(dispatcher: CoroutineDispatcher) = test {
         val seen =
             withContext(dispatcher) {
                 shop.streamThrice(seat) { a.locks.current().isPresent }.onEach { hop() }.toList()
@@ -342,10 +342,10 @@ class CoroutineLockTests {
 
     @ParameterizedTest(autoCloseArguments = false)
     @MethodSource("dispatchers")
-    fun theCallerHasNoLeaseAfterTheCall(dispatcher: CoroutineDispatcher) = test {
+    fun callerHasNoLeaseAfterCall(dispatcher: CoroutineDispatcher) = test {
         withContext(dispatcher) {
             for (form in Form.entries) {
-                // The outer handle lets the inner release end without a suspension
+                // Because of the outer lease, the inner release completes without suspending
                 form.locked {
                     val outer = a.locks.current().orElseThrow()
                     Form.entries.forEach { inner ->
@@ -358,11 +358,11 @@ class CoroutineLockTests {
         }
     }
 
-    /** Always suspends, and goes on in another thread unless the dispatcher decides. */
+    /** Always suspends, and resumes on another thread unless the dispatcher chooses the thread. */
     private suspend fun hop() = Mono.just(Unit).delayElement(Duration.ofMillis(1)).awaitSingle()
 
     @Test
-    fun aSkippedCallReturnsNothing() = test {
+    fun skippedCallReturnsNothing() = test {
         b.locks.acquire(resource).use {
             assertThat(shop.nullable(seat)).isNull()
             assertThat(shop.nullableBlocking(seat)).isNull()
@@ -375,7 +375,7 @@ class CoroutineLockTests {
     fun valueClassesAndDefaultArgumentsWork() = test { assertThat(shop.sellById(SeatId(seat))).isEqualTo(seat + 5) }
 
     @Test
-    fun oneLeaseStandsForSeveralLocks() = test {
+    fun oneLeaseCoversSeveralLocks() = test {
         val both = listOf(resource, Resource.of("row", seat))
 
         a.locks.withLock(LockSet.of(both, a.locks::optionsFor)) { lease: Lease ->

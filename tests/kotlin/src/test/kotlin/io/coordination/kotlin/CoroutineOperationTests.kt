@@ -113,7 +113,7 @@ class CoroutineOperationTests {
 
     @ParameterizedTest
     @EnumSource
-    fun aFailureUndoesNestedOperationsOfBothKindsBeforeTheCallerGoesOn(form: Form) = test {
+    fun failureRollsBackNestedOperationsBeforeResuming(form: Form) = test {
         val failure = failureOf {
             form.buy {
                 shop.reserve(SeatId("A"))
@@ -128,7 +128,7 @@ class CoroutineOperationTests {
 
     @ParameterizedTest
     @EnumSource
-    fun theRollbackOfACancelledCallWaitsForItsCleanUp(form: Form) = test {
+    fun rollbackOfCancelledCallWaitsForCleanup(form: Form) = test {
         val work = SlowCleanUp()
         val caller = launch {
             form.buy {
@@ -152,7 +152,7 @@ class CoroutineOperationTests {
 
     @ParameterizedTest
     @EnumSource
-    fun queuedCallsLeaveTheirOnlyThreadFreeAndMayBeCancelled(form: Form) = test {
+    fun queuedCallsSuspendAndCanBeCancelled(form: Form) = test {
         Executors.newSingleThreadExecutor().asCoroutineDispatcher().use { single ->
             val work = SlowCleanUp().apply { mayEnd.complete(Unit) }
             val first = launch(single) { form.buy { work.work() } }
@@ -170,7 +170,7 @@ class CoroutineOperationTests {
     }
 
     @Test
-    fun aTimeoutCancelsTheCoroutineAndWaitsForItsCleanUp() = test {
+    fun timeoutCancelsCoroutineAndWaitsForCleanup() = test {
         val work = SlowCleanUp()
         val caller = async {
             failureOf {
@@ -191,14 +191,14 @@ class CoroutineOperationTests {
     }
 
     @Test
-    fun aFailedAttemptIsRetried() = test {
+    fun failedAttemptIsRetried() = test {
         var attempts = 0
 
         assertThat(shop.retry { if (++attempts < 3) throw IOException("again") else attempts }).isEqualTo(3)
     }
 
     @Test
-    fun aTimeoutOfTheFunctionItselfIsAFailure() = test {
+    fun timeoutInsideFunctionCountsAsFailure() = test {
         var attempts = 0
 
         val failure = failureOf {
@@ -214,13 +214,13 @@ class CoroutineOperationTests {
     }
 
     @Test
-    fun aCollectorThatStopsEarlyCancelsTheOperation() = test {
+    fun collectorThatStopsEarlyCancelsOperation() = test {
         assertThat(shop.stream("A") { 1 }.first()).isEqualTo(1)
         assertThat(events).containsExactly(Reason.CANCELLED)
     }
 
     @Test
-    fun aDurableOperationStoresItsArgumentsAndItsResult() = test {
+    fun durableOperationStoresArgumentsAndResult() = test {
         assertThat(listOf(a, b).map { it.getBean<Shop>().charge(Order("paid")) })
             .containsExactly(Order("paid", 0), Order("paid", 0))
         assertThat(failureOf { shop.charge(Order("free", 0)) }).isInstanceOf(IllegalStateException::class.java)

@@ -28,7 +28,7 @@ import org.springframework.transaction.annotation.Transactional
 
 class CoroutineTransactionTests {
 
-    /** The factory is no bean, so that the application keeps its DataSource. */
+    /** The connection factory is not a bean, so that the application keeps its DataSource. */
     @Configuration
     class R2dbc(environment: Environment) {
         private val address = URI(environment.getRequiredProperty("spring.datasource.url").removePrefix("jdbc:"))
@@ -81,7 +81,7 @@ class CoroutineTransactionTests {
 
     @ParameterizedTest
     @EnumSource
-    fun aTransactionCommitsOnlyUnderItsLease(order: Order) = test {
+    fun transactionCommitsOnlyUnderItsLease(order: Order) = test {
         order.sell {}
         assertThat(sales()).hasSize(1)
 
@@ -91,7 +91,7 @@ class CoroutineTransactionTests {
     }
 
     @Test
-    fun anOuterTransactionKeepsTheLock() = test {
+    fun outerTransactionKeepsLock() = test {
         shop.inTransaction {
             val first = instance.locks.withLock(resource) { it.token() }
 
@@ -103,7 +103,7 @@ class CoroutineTransactionTests {
     }
 
     @Test
-    fun aCancelledFunctionCommitsNothingAndKeepsItsLockUntilItsEnd() = test {
+    fun cancelledFunctionRollsBackBeforeReleasingLock() = test {
         val work = SlowCleanUp()
         val caller = launch { Order.ONE_FUNCTION.sell { work.work() } }
         work.begun.await()

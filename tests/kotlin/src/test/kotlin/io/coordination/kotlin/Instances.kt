@@ -21,7 +21,7 @@ import org.springframework.boot.builder.SpringApplicationBuilder
 import org.springframework.context.ConfigurableApplicationContext
 import org.springframework.scheduling.annotation.EnableScheduling
 
-/** Instances of one application, on a new database of a PostgreSQL server. */
+/** Instances of one application that share a new database on a PostgreSQL server. */
 class Instances(private vararg val beans: KClass<*>, private val properties: List<String> = emptyList()) :
     AutoCloseable {
 
@@ -63,7 +63,7 @@ fun DistributedLockManager.holds(resource: Resource) = status(resource).map { it
 fun DistributedLockManager.isFree(resource: Resource) =
     tryAcquire(resource, optionsFor(resource).withWaitAtMost(Duration.ZERO)).map { it.closeAndWait() }.isPresent
 
-/** The timeout only ends a test that hangs. */
+/** Runs a coroutine test. The timeout only serves to end a test that hangs. */
 fun test(body: suspend CoroutineScope.() -> Unit) = runBlocking(Dispatchers.Default) { withTimeout(90_000, body) }
 
 suspend fun eventually(condition: () -> Boolean) =
@@ -73,7 +73,7 @@ suspend fun eventually(condition: () -> Boolean) =
 
 suspend fun failureOf(call: suspend () -> Any?): Throwable? = runCatching { call() }.exceptionOrNull()
 
-/** Work that runs until it is cancelled, and then cleans up until the test lets it end. */
+/** Work that runs until it is cancelled, and then keeps cleaning up until the test lets it finish. */
 class SlowCleanUp {
     val begun = CompletableDeferred<Unit>()
     val cleaning = CompletableDeferred<Unit>()

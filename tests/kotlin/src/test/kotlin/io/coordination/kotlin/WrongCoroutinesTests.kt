@@ -15,7 +15,7 @@ import org.springframework.stereotype.Service
 class WrongCoroutinesTests {
 
     @Service
-    class Wrong {
+    class InvalidFunctions {
         @WithLock(name = "a", whenBusy = [WhenBusy.SKIP]) suspend fun skipped(): String = ""
 
         @WithLock(name = "b") suspend fun deferred(): Deferred<String> = CompletableDeferred()
@@ -28,14 +28,14 @@ class WrongCoroutinesTests {
     }
 
     @Test
-    fun theStartNamesAllProblems() {
-        Instances(Wrong::class).use { instances ->
+    fun startupFailureListsAllProblems() {
+        Instances(InvalidFunctions::class).use { instances ->
             assertThatThrownBy { instances.start() }
                 .hasMessageContainingAll(
                     "skipped(): a skipped call has no value for its return type, which is String",
                     "deferred(): it suspends and returns Deferred",
                     "continuation(String): key",
-                    "retried(): retries: a Flux or Flow is not tried again",
+                    "retried(): retries: a Flux or Flow cannot be retried",
                     "answers(String): it returns String, which would be ignored",
                 )
         }

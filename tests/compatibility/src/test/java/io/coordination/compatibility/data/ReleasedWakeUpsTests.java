@@ -22,7 +22,10 @@ import org.postgresql.PGNotification;
 import org.slf4j.LoggerFactory;
 import org.springframework.test.util.ReflectionTestUtils;
 
-/** Today's product encrypts its wake-ups on PostgreSQL. Released instances cannot read those, and 0.1 would wait until the lease ends. */
+/**
+ * The current version encrypts its wake-ups on PostgreSQL. Released versions cannot read encrypted wake-ups, and 0.1
+ * would wait until the lease expires.
+ */
 @ParameterizedClass
 @MethodSource("io.coordination.compatibility.data.Format#all")
 class ReleasedWakeUpsTests {
@@ -100,7 +103,7 @@ class ReleasedWakeUpsTests {
             assertWakeEachOther(holder, waiter);
 
             assertThat(idle.wasWoken()).isFalse();
-            // The answer to a statement brings all earlier notifications
+            // The response to a statement delivers all earlier notifications
             statement.execute("select 1");
             assertThat(Stream.of(listening.unwrap(PGConnection.class).getNotifications())
                             .map(PGNotification::getParameter))
@@ -111,7 +114,7 @@ class ReleasedWakeUpsTests {
 
     private static void assertWakeEachOther(Instance holder, Instance waiter) {
         queueUp(holder, waiter);
-        assertThat(holder.wasWoken()).as("the holder hears of the waiter").isTrue();
+        assertThat(holder.wasWoken()).as("the holder is notified of the waiter").isTrue();
         assertHandsOver(holder, waiter);
     }
 
@@ -129,7 +132,7 @@ class ReleasedWakeUpsTests {
         assertThat(waiter.acquire()).isTrue();
     }
 
-    /** With a later ticket than the instances before it. */
+    /** Starts an instance whose ticket is later than those of all earlier instances. */
     private Instance start(Build build) throws Exception {
         Constructor<?> constructor = build.classes()
                 .loadClass(NotifiedInstance.class.getName())
@@ -141,7 +144,7 @@ class ReleasedWakeUpsTests {
         return new Instance(instance);
     }
 
-    /** A {@link NotifiedInstance} of any class loader. */
+    /** Wraps a {@link NotifiedInstance} from any class loader. */
     private record Instance(Object loaded) {
 
         boolean acquire() {

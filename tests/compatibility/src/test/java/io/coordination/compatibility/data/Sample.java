@@ -6,7 +6,10 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 
-/** What one build stores, and what another one has to find. Both run this code, so it uses only what the first release of its format has. */
+/**
+ * The data that one build stores and another build must be able to read. Both builds run this code, so it uses only the
+ * API of the first release of its format.
+ */
 enum Sample {
     LOCK("A lock", LockSamples::hold, LockSamples::areHeld),
     QUEUE("A lock with waiters", LockSamples::queue, LockSamples::areQueued),
@@ -18,10 +21,10 @@ enum Sample {
     ABANDONED("A transition of a killed instance", StateSamples::abandon, StateSamples::isUndone),
     FENCE("A token of the guard", FenceSample::check, FenceSample::isKept, DataSource.class),
     INBOX("A handled message", InboxSample::handle, InboxSample::isKept, DataSource.class),
-    NODE("The memory of an instance", NodeSample::store, NodeSample::isKept, Path.class),
-    // Lambdas, as a method reference would load types that 0.1 lacks
+    NODE("The persistent data of an instance", NodeSample::store, NodeSample::isKept, Path.class),
+    // Use lambdas, because a method reference would load types that 0.1 does not have
     REGISTRATION(
-            "The registration of a copy",
+            "The registration of an instance",
             2,
             product -> RegistrySample.register(product),
             product -> RegistrySample.isListed(product),
@@ -40,13 +43,13 @@ enum Sample {
             product -> OutboxSample.staysHandled(product),
             DataSource.class),
     MAILBOX(
-            "A packet for a copy",
+            "A packet for an instance",
             2,
             product -> MailboxSample.send(product),
             product -> MailboxSample.arrives(product),
             DataSource.class),
     TWO_APPLICATIONS(
-            "A lock of each of two applications",
+            "One lock in each of two applications",
             2,
             LockSamples::holdInBoth,
             LockSamples::areHeldInBoth,
@@ -67,7 +70,7 @@ enum Sample {
         this(what, 1, write, check, stores);
     }
 
-    /** @param stores types of {@link Store#connections()} */
+    /** @param stores the supported types of {@link Store#connections()} */
     Sample(String what, int firstFormat, Step write, Step check, Class<?>... stores) {
         this.what = what;
         this.firstFormat = firstFormat;
@@ -82,7 +85,7 @@ enum Sample {
         void run(Product product) throws Exception;
     }
 
-    /** Those that a store can have in a format. */
+    /** Returns the samples that the given store supports in the given format. */
     static List<Sample> of(Store store, Format format) {
         return Stream.of(values())
                 .filter(sample -> sample.firstFormat <= format.version())

@@ -4,7 +4,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** Writes the samples that are missing, each with the first release of its format. It runs only if {@code -Dtest=SampleWriter} names it. */
+/**
+ * Writes the missing samples, each with the first release of its format. Runs only when selected with
+ * {@code -Dtest=SampleWriter}.
+ */
 class SampleWriter {
 
     @Test

@@ -23,7 +23,7 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** States of orders, which several instances change. */
+/** Samples of order states, which several instances change. */
 final class StateSamples {
 
     private static final String MACHINE = "Bestellung für 界";
@@ -99,7 +99,7 @@ final class StateSamples {
                 .isEqualTo(TransitionStatus.COMMITTED);
         StoredState after = load(product, PAID);
         assertThat(after.version()).as("version").isEqualTo(2);
-        // Where they differ, each instance warns of the other
+        // If the digests differ, each instance logs a warning about the other
         assertThat(after.definition()).as("digest of the definition").isEqualTo(before.definition());
     }
 
@@ -128,15 +128,15 @@ final class StateSamples {
             AtomicStateManager<Order, Event> order = new SharedStates(managers, product.states())
                     .of(orders(print -> {}, undo -> undone.incrementAndGet()), ABANDONED);
             assertThat(order.state()).isEqualTo(Order.PAID);
-            assertThat(undone).as("how often it was undone").hasValue(1);
+            assertThat(undone).as("number of rollbacks").hasValue(1);
             order.fire(Event.PRINT).orThrow();
         }
     }
 
     /**
-     * Stores what an instance leaves that is killed while it prints.
+     * Stores the state that an instance leaves behind if it is killed while printing.
      *
-     * @param left until others undo it
+     * @param remaining the time until other instances roll the transition back
      */
     private static void beginToPrint(Product product, String key, Duration left) throws Exception {
         AtomicReference<StoredState> printing = new AtomicReference<>();
@@ -160,7 +160,7 @@ final class StateSamples {
                 .isTrue();
     }
 
-    /** @param token base of the token of the lock, which this JVM takes from the clock */
+    /** @param token the token base of the lock, which this JVM derives from the clock */
     private static TransitionStatus fireUnderLock(Product product, Event event, long token) throws Exception {
         SystemTimeSource clock = new SystemTimeSource();
         try (StateManagers managers = StateManagers.create();

@@ -2,16 +2,19 @@ package io.coordination.compatibility.data;
 
 import java.nio.file.Path;
 
-/** A store whose content is written to a sample, or read from one. */
+/** A store whose content is saved to or loaded from a sample. */
 interface Store {
 
-    /** What the product is given: a {@code DataSource}, a {@code RedisConnectionFactory} or a {@code Path}. */
+    /**
+     * Returns the object that is passed to the starter: a {@code DataSource}, a {@code RedisConnectionFactory} or a
+     * {@code Path}.
+     */
     Object connections();
 
-    /** Runs the scripts of a build, as each start does with {@code initialize-schema: always}. */
+    /** Runs the scripts of a build, as every startup does with {@code initialize-schema: always}. */
     default void createTables(Build build) throws Exception {}
 
-    /** @param writer the build that has created the tables */
+    /** @param writer the build that created the tables */
     void save(Path sample, Build writer) throws Exception;
 
     void load(Path sample) throws Exception;

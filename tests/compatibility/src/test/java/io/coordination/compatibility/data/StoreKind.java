@@ -17,7 +17,10 @@ import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactor
 import org.springframework.jdbc.core.JdbcTemplate;
 import redis.embedded.RedisServer;
 
-/** Where the product stores data. Each server starts with its first store and ends with the tests. */
+/**
+ * The kinds of stores in which the starter keeps data. Each server starts when its first store is created, and stops
+ * when the tests end.
+ */
 enum StoreKind {
     H2("H2", "h2.sql") {
         @Override
@@ -42,7 +45,10 @@ enum StoreKind {
     MARIADB("MariaDB", "mariadb.sql") {
         private @Nullable DB server;
 
-        /** One at a time on this machine: a server removes temporary tables of others when it is installed. */
+        /**
+         * Installs only one server at a time on this machine, because an installation removes the temporary tables of
+         * other servers.
+         */
         private static DB install(DBConfigurationBuilder settings) throws IOException {
             Path lock = Path.of(System.getProperty("java.io.tmpdir"), "coordination-mariadb.lock");
             try (FileChannel file = FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
@@ -58,7 +64,7 @@ enum StoreKind {
                 settings.setPort(0);
                 settings.addArg("--user=root");
                 settings.addArg("--innodb-flush-log-at-trx-commit=0");
-                // Making a certificate takes seconds
+                // Generating a certificate takes seconds
                 settings.addArg("--skip-ssl");
                 server = install(settings);
                 server.start();
@@ -96,7 +102,7 @@ enum StoreKind {
         }
     };
 
-    /** File or folder among the samples of a format. */
+    /** The name of the sample file or folder within the samples of a format. */
     final String sample;
 
     private final String label;
@@ -107,10 +113,10 @@ enum StoreKind {
         this.sample = sample;
     }
 
-    /** @param number another one for each store of a kind */
+    /** @param number a number that is unique among the stores of this kind */
     abstract Store create(int number) throws Exception;
 
-    /** An empty one. */
+    /** Creates an empty store. */
     Store create() throws Exception {
         return create(created++);
     }

@@ -6,7 +6,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Today's product opens what released states have stored, and they open what it stores: during a rolling update both run. */
+/**
+ * Verifies that the current version can read the data stored by released versions and vice versa, because both run
+ * during a rolling update.
+ */
 class StoredDataTests {
 
     static List<Arguments> table() throws Exception {
@@ -26,22 +29,19 @@ class StoredDataTests {
         return table;
     }
 
-    @ParameterizedTest(name = "{0} that {1} wrote in {2} opens with {3}")
+    @ParameterizedTest(name = "{0} that {1} wrote in {2} is readable by {3}")
     @MethodSource("table")
     void dataOpens(Sample sample, Build writer, StoreKind kind, Build reader, Store store) {
         try {
             if (writer.equals(Build.TODAY)) {
-                // Released states have created the tables
+                // The released version has already created the tables
                 store.createTables(writer);
                 writer.write(sample, store);
             }
             reader.check(sample, store);
         } catch (Exception | AssertionError broken) {
             throw new AssertionError(
-                    sample + " that " + writer + " wrote in " + kind + " does not open with " + reader + ": "
-                            + broken.getMessage()
-                            + "\nData of released states must open, and they must open today's data during a rolling update. Keep the column, key or file,"
-                            + " or add a migration with a test.",
+                    sample + " that " + writer + " wrote in " + kind + " cannot be read by " + reader + ": " + broken.getMessage() + "\nThe data of released versions must stay readable, and they must be able to read" + " current data during a rolling update. Keep the column, key or file, or add a" + " migration with a test.",
                     broken);
         }
     }

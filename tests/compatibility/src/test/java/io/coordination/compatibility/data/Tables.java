@@ -20,9 +20,9 @@ import javax.sql.DataSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * The tables in a database. Their sample has the statements that create them, and one for each row.
+ * The tables in a database. A sample contains the statements that create them, and one insert for each row.
  *
- * @param doubled characters that are written twice within a text
+ * @param escapedCharacters the characters that are escaped by doubling in a string literal
  */
 record Tables(DataSource connections, String doubled) implements Store {
 

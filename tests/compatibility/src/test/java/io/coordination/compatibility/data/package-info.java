@@ -1,6 +1,7 @@
 /**
- * Data of released states, opened by today's product, and the other way round. {@code StoredDataTests} has the table, {@code Sample} what is stored and what has to become
- * of it, {@code Format} the released states. {@code SampleWriter} writes the files under {@code format-1} and later ones.
+ * Verifies that the current version can read the data of released versions and vice versa. {@code StoredDataTests} runs
+ * all combinations, {@code Sample} defines what is stored and how it is checked, and {@code Format} lists the released
+ * formats. {@code SampleWriter} writes the files under {@code format-1} and the later folders.
  */
 @NullMarked
 package io.coordination.compatibility.data;

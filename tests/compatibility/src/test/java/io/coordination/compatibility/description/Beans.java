@@ -17,7 +17,10 @@ import org.springframework.core.type.classreading.MetadataReaderFactory;
 import org.springframework.core.type.classreading.SimpleMetadataReaderFactory;
 import org.springframework.util.ClassUtils;
 
-/** Beans of the starter that give way to one that the application defines, by its name or its type, whatever is configured. */
+/**
+ * Describes the starter's beans that back off if the application defines a bean of the same name or type, regardless of
+ * the configuration.
+ */
 final class Beans {
 
     private static final String CONFIGURATIONS = "classpath*:"
@@ -53,7 +56,7 @@ final class Beans {
         Optional<String[]> types = condition.getValue("value", String[].class).filter(hasAny());
         return Stream.concat(
                 Arrays.stream(names.orElse(new String[0])).map(name -> new Fact(subject, "name", name)),
-                // That of the bean itself, if the condition says nothing
+                // Default to the bean's own type if the condition specifies neither a name nor a type
                 Arrays.stream(types.orElse(names.isPresent() ? new String[0] : new String[] {bean.getReturnTypeName()}))
                         .map(type -> new Fact(subject, "type", ClassUtils.getShortName(type))));
     }

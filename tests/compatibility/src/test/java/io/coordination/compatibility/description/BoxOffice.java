@@ -11,7 +11,7 @@ import org.springframework.web.socket.config.annotation.EnableWebSocketMessageBr
 import org.springframework.web.socket.config.annotation.StompEndpointRegistry;
 import org.springframework.web.socket.config.annotation.WebSocketMessageBrokerConfigurer;
 
-/** An application with a broker, and with a state and a subscriber that both know failures. */
+/** An application with a broker, and with a state machine and a subscriber that both produce failures. */
 @Configuration(proxyBeanMethods = false)
 @EnableAutoConfiguration(excludeName = "org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfiguration")
 @EnableWebSocketMessageBroker

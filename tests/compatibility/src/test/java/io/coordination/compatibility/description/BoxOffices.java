@@ -19,8 +19,8 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /**
- * Two of the three instances that are listed. One of them is in the middle of everything. Beside them run two copies
- * that link through a database. Only what is published is called here, as the jars of a release run it too.
+ * Starts two of three listed instances, one of which exercises every feature, and two more instances that link through
+ * a database. Only the public API is used here, because this class also runs against the jars of a release.
  */
 final class BoxOffices implements AutoCloseable {
 
@@ -106,7 +106,7 @@ final class BoxOffices implements AutoCloseable {
                 })
                 .withOptions(options -> options.withRollbackAttempts(1))
                 .withRollback(undo -> {
-                    throw new IllegalStateException("The bank does not answer.");
+                    throw new IllegalStateException("The bank is not responding.");
                 }));
 
         AtomicStateManager<String, String> sale = busy.getBean("sale", AtomicStateManager.class);

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.springframework.util.ObjectUtils;
 import org.springframework.util.ReflectionUtils;
 
-/** What holds where code says nothing, and where neither a property nor its metadata does. */
+/** Describes the defaults of options and annotation attributes, which the property metadata does not cover. */
 final class Defaults {
 
     private Defaults() {}

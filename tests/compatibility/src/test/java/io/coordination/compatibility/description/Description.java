@@ -9,7 +9,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** What an application can configure, replace and observe with the product that is on the class path. */
+/**
+ * Describes what an application can configure, replace and observe with the version of the starter that is on the class
+ * path.
+ */
 final class Description {
 
     private final ConfigurableApplicationContext application;
@@ -34,7 +37,7 @@ final class Description {
                 .toList();
     }
 
-    /** How it is now: while the application runs it gets more to tell. */
+    /** Returns the current facts. More facts appear while the application runs. */
     SortedSet<Fact> facts() throws InterruptedException {
         return Stream.of(
                         constant.stream(),

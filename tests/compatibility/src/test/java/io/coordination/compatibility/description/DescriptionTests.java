@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class DescriptionTests {
 
-    /** The release whose jars run instead of today's product, to write down what they are like. */
+    /** The release whose jars run instead of the current version, in order to record its description. */
     private static final String RECORD = System.getProperty("record");
 
     private static BoxOffices instances;
@@ -51,7 +51,9 @@ class DescriptionTests {
         MetersPage.assertHasTheseAndInventsNone(description.meters());
     }
 
-    /** Members, elections and messages take a moment until all is told that there is to tell. */
+    /**
+     * Waits until the facts stop changing, because members, elections and messages take a moment to report everything.
+     */
     private static SortedSet<Fact> settled() {
         SortedSet<Fact> last = new TreeSet<>();
         await().atMost(Duration.ofMinutes(1))

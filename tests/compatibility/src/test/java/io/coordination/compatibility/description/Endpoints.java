@@ -16,7 +16,7 @@ import org.springframework.web.client.RestClient;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The Actuator endpoints and the health indicator: what they take, and what they answer over HTTP. */
+/** Describes the Actuator endpoints and the health indicator: their parameters and their HTTP responses. */
 final class Endpoints {
 
     private static final Resource TURNSTILE = Resource.named("turnstile");
@@ -43,7 +43,7 @@ final class Endpoints {
                 .flatMap(facts -> facts);
     }
 
-    /** Gives an order to each endpoint that takes some. */
+    /** Invokes an action on each endpoint that supports actions. */
     Stream<Fact> orders() throws InterruptedException {
         JsonNode undoAgain = page().path("problems")
                 .valueStream()
@@ -92,7 +92,7 @@ final class Endpoints {
         }
     }
 
-    /** Errors have a body as well, without the fields that are looked for. */
+    /** Error responses also have a body, but it lacks the expected fields. */
     private static JsonNode answer(RestClient.RequestHeadersSpec<?> request) {
         return request.exchange((sent, response) -> JsonMapper.shared().readTree(response.getBody()));
     }

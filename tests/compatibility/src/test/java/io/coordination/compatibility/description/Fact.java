@@ -1,10 +1,11 @@
 package io.coordination.compatibility.description;
 
 /**
- * Something that applications can rely on, as one line: {@code meter coordination.lock.acquire: tag outcome: busy}.
+ * Something that applications can rely on, written as one line: {@code meter coordination.lock.acquire: tag outcome:
+ * busy}.
  *
- * @param subject what has it; the last word is its name
- * @param aspect what the subject has; several facts may differ in their values only
+ * @param subject the item that the fact describes; the last word is its name
+ * @param aspect the property of the subject; several facts may differ only in their values
  */
 record Fact(String subject, String aspect, String value) implements Comparable<Fact> {
 

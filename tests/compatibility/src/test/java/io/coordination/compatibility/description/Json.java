@@ -4,7 +4,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** The fields of an answer, with the kind of their values. Where that is a word, the word itself: programs compare it. */
+/**
+ * Describes the fields of a response and the types of their values. If a value is a single word, the word itself is
+ * recorded, because programs compare it.
+ */
 final class Json {
 
     private static final Pattern WORD = Pattern.compile("[A-Za-z]+(-[a-z]+)*");
@@ -22,7 +25,7 @@ final class Json {
             return Stream.empty();
         }
         if (path.endsWith("[].details")) {
-            // Its keys are captions for people
+            // The keys are human-readable captions
             return Stream.of(new Fact(subject, "field " + path, kind(value)));
         }
         Stream<Fact> inner = value.isArray()
@@ -33,7 +36,7 @@ final class Json {
                 Stream.of(new Fact(subject, "field " + path, path.endsWith(".thread") ? "text" : kind(value))), inner);
     }
 
-    /** Processes are keys too, and have other names each time. */
+    /** Process ids are also used as keys, and differ on every run. */
     private static String stable(String key) {
         return key.contains("/") ? "*" : key;
     }

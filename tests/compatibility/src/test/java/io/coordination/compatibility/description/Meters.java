@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** Meters, with what dashboards and alerts ask of them. */
+/** Describes the meters, with the properties that dashboards and alerts depend on. */
 final class Meters {
 
     private Meters() {}

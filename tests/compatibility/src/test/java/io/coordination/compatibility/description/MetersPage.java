@@ -49,7 +49,10 @@ final class MetersPage {
                 .isEmpty();
     }
 
-    /** Some meters exist only after a failure, or with a feature that this instance lacks. */
+    /**
+     * Returns the source code that uses Micrometer. It is needed because some meters exist only after a failure, or
+     * with a feature that this instance does not use.
+     */
     private static String codeWithMeters() throws IOException {
         StringBuilder code = new StringBuilder();
         try (Stream<Path> files = Files.walk(SOURCES)) {

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The configuration properties, as the metadata of the starter has them. */
+/** Describes the configuration properties as listed in the starter's metadata. */
 final class Properties {
 
     private static final Pattern MAP_OF_OURS = Pattern.compile("java\\.util\\.Map<java\\.lang\\.String,(io\\..+)>");
@@ -41,7 +41,7 @@ final class Properties {
         });
     }
 
-    /** Other jars have files of the same name. */
+    /** Reads a metadata file from the starter's jar, because other jars contain files with the same name. */
     private static JsonNode read(String metadata) {
         String starter = CoordinationAutoConfiguration.class
                 .getProtectionDomain()

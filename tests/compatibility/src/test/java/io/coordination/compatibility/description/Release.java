@@ -9,7 +9,7 @@ import java.util.SortedSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What applications can rely on since a release: a file of sorted lines beside its jars. */
+/** The facts that applications can rely on since a release, stored as a file of sorted lines next to its jars. */
 record Release(String name, List<Fact> facts) {
 
     private static final Path FOLDER = Path.of("released");
@@ -25,7 +25,7 @@ record Release(String name, List<Fact> facts) {
         try (Stream<String> lines = Files.lines(FOLDER.resolve(name).resolve(FILE))) {
             return new Release(name, lines.map(Fact::read).toList());
         } catch (IOException e) {
-            throw new IllegalStateException("What " + name + " was like is not recorded. See CONTRIBUTING.md.", e);
+            throw new IllegalStateException("The description of " + name + " has not been recorded. See CONTRIBUTING.md.", e);
         }
     }
 
@@ -35,7 +35,7 @@ record Release(String name, List<Fact> facts) {
                 facts.stream().map(Fact::toString).toList());
     }
 
-    /** One sentence for each thing that is not as it was. What is new breaks nothing. */
+    /** Returns one message for each fact that has changed. New facts do not break compatibility. */
     List<String> brokenBy(Collection<Fact> today) {
         return facts.stream()
                 .filter(fact -> !today.contains(fact))
@@ -66,15 +66,15 @@ record Release(String name, List<Fact> facts) {
         String kind = lost.subject().substring(0, lost.subject().lastIndexOf(' '));
         return switch (kind) {
             case "meter", "observation" ->
-                "dashboards and alerts rely on it. Keep it, and give what is new another name.";
+                "dashboards and alerts rely on it. Keep it, and use a different name for the new one.";
             case "property" ->
-                "configurations rely on it. Keep it with its type and its default, and give what is new another name.";
-            case "replaceable bean" -> "applications define their own instead. Give way to it as before.";
-            default -> "applications rely on it. Keep it as it was, and add what is new beside it.";
+                "configurations rely on it. Keep it with its type and default, and use a different" + " name for the new one.";
+            case "replaceable bean" -> "applications define their own instead. Keep backing off as before.";
+            default -> "applications rely on it. Keep it unchanged, and add the new one alongside it.";
         };
     }
 
-    /** The name stands last. */
+    /** Quotes the name, which is the last word. */
     private static String quoted(String words) {
         return words.replaceFirst(" (\\S+)$", " `$1`");
     }

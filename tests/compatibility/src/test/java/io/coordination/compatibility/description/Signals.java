@@ -10,7 +10,7 @@ import org.springframework.boot.actuate.audit.listener.AuditApplicationEvent;
 import org.springframework.context.event.EventListener;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What an application is told while it runs: events and observations. */
+/** Records the events and observations that an application receives while it runs. */
 final class Signals implements ObservationHandler<Observation.Context> {
 
     private final Set<Fact> facts = ConcurrentHashMap.newKeySet();
@@ -36,7 +36,7 @@ final class Signals implements ObservationHandler<Observation.Context> {
 
     @Override
     public boolean supportsContext(Observation.Context context) {
-        // Its name may come with its end
+        // The name may not be set until the observation stops
         return true;
     }
 

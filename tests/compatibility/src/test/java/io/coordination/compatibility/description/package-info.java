@@ -1,4 +1,7 @@
-/** What applications can rely on beside the types of the API: {@code description.txt} of each release has it, a line each. */
+/**
+ * What applications can rely on in addition to the API types. The {@code description.txt} of each release lists these
+ * facts, one per line.
+ */
 @NullMarked
 package io.coordination.compatibility.description;
 
