@@ -12,8 +12,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class StoredDataTests {
 
-    static List<Arguments> table() throws Exception {
-        List<Arguments> table = new ArrayList<>();
+    static List<Arguments> cases() throws Exception {
+        List<Arguments> cases = new ArrayList<>();
         for (Format format : Format.all()) {
             for (StoreKind kind : StoreKind.values()) {
                 Store old = kind.create();
@@ -21,16 +21,16 @@ class StoredDataTests {
                 Store current = kind.create();
                 current.createTables(format.writer());
                 for (Sample sample : Sample.of(old, format)) {
-                    table.add(Arguments.of(sample, format.writer(), kind, Build.TODAY, old));
-                    table.add(Arguments.of(sample, Build.TODAY, kind, format.writer(), current));
+                    cases.add(Arguments.of(sample, format.writer(), kind, Build.TODAY, old));
+                    cases.add(Arguments.of(sample, Build.TODAY, kind, format.writer(), current));
                 }
             }
         }
-        return table;
+        return cases;
     }
 
     @ParameterizedTest(name = "{0} that {1} wrote in {2} is readable by {3}")
-    @MethodSource("table")
+    @MethodSource("cases")
     void dataOpens(Sample sample, Build writer, StoreKind kind, Build reader, Store store) {
         try {
             if (writer.equals(Build.TODAY)) {
