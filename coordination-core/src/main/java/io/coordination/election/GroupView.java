@@ -236,9 +236,9 @@ final class GroupView {
         ProcessId best = null;
         int highest = settings.priority();
         for (var each : linked.entrySet()) {
-            Integer its = each.getValue().priority;
-            if (its != null && its > highest && each.getValue().since <= now - SETTLES) {
-                highest = its;
+            Integer candidatePriority = each.getValue().priority;
+            if (candidatePriority != null && candidatePriority > highest && each.getValue().since <= now - SETTLES) {
+                highest = candidatePriority;
                 best = each.getKey();
             }
         }
