@@ -17,7 +17,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Which messages a subscriber handles at the same time. Those of one sender come one after another, as each one knows the one before. */
+/**
+ * Tests which messages a subscriber handles concurrently. Messages from one sender are handled sequentially, because
+ * each depends on the previous one.
+ */
 class SubscriberQueueTests {
 
     private final Map<String, Long> published = new TreeMap<>();
@@ -76,7 +79,7 @@ class SubscriberQueueTests {
         }
     }
 
-    /** All that can begin, as their senders. */
+    /** Starts all batches that can start, and returns the senders of their messages. */
     private static List<String> begin(SubscriberQueue queue, List<Runnable> begun) {
         List<String> senders = new ArrayList<>();
         while (queue.next(0) instanceof Batch batch) {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What becomes of messages whose subscriber fails, or is gone. */
+/** Tests what happens to messages whose subscriber fails or has unsubscribed. */
 class SubscriberTests {
 
     private static final SubscriberOptions OPTIONS =
@@ -143,7 +143,7 @@ class SubscriberTests {
             assertThat(held.id()).isEqualTo(new MessageId(answers[0].self, 1));
             assertThat(held.waitsFor()).isEqualTo(new MessageId(asks.self, 1));
         });
-        // Its sender is asked in vain, then the other one.
+        // The repair request to the sender fails, so the other instance is asked next.
         all.pass(Duration.ofSeconds(1));
         assertThat(handled).containsExactly("3 + 4", "7");
     }
@@ -178,7 +178,7 @@ class SubscriberTests {
         assertThatThrownBy(() -> one.subscribe(reader()))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("\"topic\"")
-                .hasMessageContaining("another name");
+                .hasMessageContaining("Choose a different name");
     }
 
     @ParameterizedTest

@@ -13,7 +13,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** One run of a node in a {@link CausalWalk}. */
+/** One process of an instance in a {@link CausalWalk}. */
 final class WalkProcess implements MessageObserver {
 
     private static final long LONG_ENOUGH = 3_000_000_000L;
@@ -29,25 +29,25 @@ final class WalkProcess implements MessageObserver {
     private final WalkReader prices;
     private boolean isGone;
 
-    /** Messages published from then on must come, unless this process is told that they do not. */
+    /** Messages from this index on must be delivered, unless this process is notified that they were skipped. */
     private int begunAt = Integer.MAX_VALUE;
 
-    /** Messages that this process was told it is not given, as others have handled them. */
+    /** The messages that were reported as skipped because other processes have handled them. */
     private final BitSet skipped = new BitSet();
 
-    /** The same, as nobody has them. */
+    /** The messages that were reported as skipped because no process has them. */
     private final BitSet lost = new BitSet();
 
-    /** How often it has begun. */
+    /** The number of times this process has joined. */
     int joins;
 
     private long joinedAt;
     private MessagesStatus whenFrozen;
 
-    /** Messages that are being published, the one within the handler of another one first. */
+    /** The messages that are being published. A message published from the handler of another message comes first. */
     private final Deque<Integer> publishing = new ArrayDeque<>();
 
-    /** Published before this process took part. */
+    /** The messages that were published before this process joined. */
     private final Deque<Integer> kept = new ArrayDeque<>();
 
     WalkProcess(ProcessId self, SimulatedLinks.End end, CausalWalk walk) {
@@ -84,7 +84,7 @@ final class WalkProcess implements MessageObserver {
         isGone = true;
     }
 
-    /** Others may not have heard yet that it has joined. They do so only afterwards. */
+    /** Freezes the process. The other processes may not know yet that it has joined, and learn that only afterwards. */
     void freeze(Duration length) {
         joinedAt = isPresent() ? joinedAt : walk.time.now().nanos() + length.toNanos();
         whenFrozen = status();
@@ -95,7 +95,7 @@ final class WalkProcess implements MessageObserver {
         return isGone;
     }
 
-    /** Nothing of a process runs after it has crashed. */
+    /** Returns a scheduler that runs no tasks after this process has crashed. */
     private Scheduler alive() {
         return new Scheduler() {
             @Override
@@ -112,7 +112,7 @@ final class WalkProcess implements MessageObserver {
         };
     }
 
-    /** Threads come when they come; what waits for a confirmation is told at once. */
+    /** Runs worker tasks after a delay, but completes stages that wait for a confirmation immediately. */
     private void run(Runnable task, long delay) {
         if (task instanceof CompletableFuture.AsynchronousCompletionTask) {
             task.run();
@@ -154,12 +154,12 @@ final class WalkProcess implements MessageObserver {
         }
     }
 
-    /** Whether it takes part, and others have heard of it. */
+    /** Returns whether this process has joined, and the other processes know that. */
     boolean isPresent() {
         return isJoined() && walk.time.now().nanos() - joinedAt > LONG_ENOUGH;
     }
 
-    /** Reading the status is a step, and a frozen process takes none. */
+    /** Reading the status is a step, and a frozen process runs no steps. */
     private MessagesStatus status() {
         return end.isFrozen() ? whenFrozen : synchronizer.status();
     }
@@ -168,7 +168,7 @@ final class WalkProcess implements MessageObserver {
         return status().state() == MessagesStatus.State.JOINED;
     }
 
-    /** Whether it was there when a message was published. */
+    /** Returns whether this process had joined when the message was published. */
     boolean wasThere(int message) {
         return message >= begunAt;
     }
@@ -193,12 +193,15 @@ final class WalkProcess implements MessageObserver {
         return lost.get(message);
     }
 
-    /** Whoever was given a message is given what comes after it. */
+    /**
+     * Returns a handled predecessor of the message, or -1. A process that has received a message must also receive its
+     * successors.
+     */
     int handledBefore(int message) {
         return joins > 1 ? -1 : reader(message).handledBefore(message);
     }
 
-    // ---- what it is told
+    // ---- observer callbacks
 
     @Override
     public void published(String topic, MessageId id, int bytes) {
@@ -227,21 +230,21 @@ final class WalkProcess implements MessageObserver {
         for (long number = range.first(); number <= range.last(); number++) {
             Integer message = history.number(new MessageId(range.sender(), number));
             if (message == null) {
-                walk.problem(self + " skips a message that there is none of: " + range.sender() + "#" + number);
+                walk.problem(self + " skips a message that does not exist: " + range.sender() + "#" + number);
                 return;
             }
             (range.handledByOthers() ? skipped : lost).set(message);
             boolean isThere =
                     reader(message) == orders && walk.running().stream().anyMatch(each -> each.hasHandled(message));
             if (isThere && isPresent() && !walk.wasAnybodyAway()) {
-                walk.problem(self + " was always there, and is not given message " + message + " of " + range.sender());
+                walk.problem(self + " was always present, but does not receive message " + message + " of " + range.sender());
             }
         }
     }
 
     @Override
     public void left(MemberLeft left) {
-        walk.say(self + " goes on without " + left);
+        walk.say(self + " continues without " + left);
         walk.count("left " + left.reason());
         walk.left(this, left);
     }

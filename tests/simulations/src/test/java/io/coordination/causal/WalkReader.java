@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.SplittableRandom;
 
 /**
- * A subscriber that checks what it is given against the history. It takes its time, fails, and publishes because of what it was
- * given.
+ * A subscriber that checks each received message against the history. It randomly delays, fails, and publishes in
+ * reaction to messages.
  */
 final class WalkReader implements MessageHandler<Integer>, StateTransfer<BitSet> {
 
@@ -21,10 +21,13 @@ final class WalkReader implements MessageHandler<Integer>, StateTransfer<BitSet>
     private final double failing;
     private final SplittableRandom random;
 
-    /** Handled or given up, by this process or by the one whose state was taken over. */
+    /**
+     * The messages that were handled or became dead letters, in this process or in the process whose state was taken
+     * over.
+     */
     private final BitSet done = new BitSet();
 
-    /** Everything that happened before something that was begun. */
+    /** All messages that happened before a message whose handling has started. */
     private final BitSet pastOfBegun = new BitSet();
 
     private final Map<Integer, Integer> attempts = new HashMap<>();
@@ -51,10 +54,10 @@ final class WalkReader implements MessageHandler<Integer>, StateTransfer<BitSet>
         }
         int message = received.payload();
         walk.count("calls");
-        walk.say(this + " is given " + message + " (" + received.id() + "), attempt " + received.attempt());
-        check(!done.get(message), message, "that it has handled");
-        check(!pastOfBegun.get(message), message, "after one that it happened before");
-        check(attempts.merge(message, 1, Integer::sum) == received.attempt(), message, "with a wrong attempt");
+        walk.say(this + " receives " + message + " (" + received.id() + "), attempt " + received.attempt());
+        check(!done.get(message), message, "although it has already handled it");
+        check(!pastOfBegun.get(message), message, "after a message that it happened before");
+        check(attempts.merge(message, 1, Integer::sum) == received.attempt(), message, "with a wrong attempt number");
         checkRelation(received);
         previous = message;
         pastOfBegun.or(history.past(message));
@@ -68,18 +71,21 @@ final class WalkReader implements MessageHandler<Integer>, StateTransfer<BitSet>
         if (process.isGone()) {
             return;
         }
-        check(!pastOfBegun.get(message), message, "while one that comes after it is begun");
+        check(!pastOfBegun.get(message), message, "while a later message has already started");
         boolean hasFailed = !walk.isHealed() && random.nextDouble() < failing;
         if (!hasFailed || received.attempt() == options.attempts()) {
             done.set(message);
             walk.count(hasFailed ? "given up" : "handled");
         }
         if (hasFailed) {
-            throw new Exception("It fails");
+            throw new Exception("Simulated handler failure");
         }
     }
 
-    /** One that comes after another one is said to, unless the other's publisher was forgotten. */
+    /**
+     * A message that follows the previous one must be reported as such, unless the previous message's publisher is no
+     * longer tracked.
+     */
     private void checkRelation(ReceivedMessage<Integer> received) {
         boolean isAfter = previous >= 0
                 && history.past(received.payload()).get(previous)
@@ -96,7 +102,7 @@ final class WalkReader implements MessageHandler<Integer>, StateTransfer<BitSet>
 
     private void check(boolean isRight, int message, String problem) {
         if (!isRight) {
-            walk.problem(this + " is given message " + message + " of " + history.sender(message) + " " + problem);
+            walk.problem(this + " receives message " + message + " of " + history.sender(message) + " " + problem);
         }
     }
 
@@ -104,7 +110,7 @@ final class WalkReader implements MessageHandler<Integer>, StateTransfer<BitSet>
         return done.get(message);
     }
 
-    /** Something that happened before a message, and was handled although that one is not; -1 if there is nothing. */
+    /** Returns a handled message that happened before the given message, or -1 if there is none. */
     int handledBefore(int message) {
         BitSet both = (BitSet) history.past(message).clone();
         both.and(done);

@@ -30,8 +30,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Three voters, and a worker for each process that asks, over links in virtual time: what is said is encoded, sent, and read
- * again. The network has no delay, so that answers come at the moment of the call.
+ * Three voters, and one worker for each requesting process, connected over links in virtual time. Messages are encoded,
+ * sent and decoded. The network has no delay, so responses arrive at the instant of the call.
  */
 final class ChannelPeers implements StoreUnderTest, LeaseStore, WakeUps {
 
@@ -45,7 +45,7 @@ final class ChannelPeers implements StoreUnderTest, LeaseStore, WakeUps {
     private final PeerGroup group = new PeerGroup(VOTERS, Duration.ofSeconds(60), Duration.ofSeconds(1), true);
 
     ChannelPeers() {
-        // A machine that is suspended is that of those who ask: the voters run on others.
+        // Only the requesters' machine is suspended; the voters run on other machines.
         TimeSource elsewhere = () -> {
             Moment now = network.time.now();
             return new Moment(now.nanos(), 1_700_000_000_000_000L + now.nanos() / 1_000);
@@ -128,11 +128,11 @@ final class ChannelPeers implements StoreUnderTest, LeaseStore, WakeUps {
                 reply.accept(answer);
             });
             network.time.advance(Duration.ZERO);
-            network.await("an answer", done::get);
+            network.await("a response", done::get);
         });
     }
 
-    /** Processes are started, and time passes, for one caller at a time. */
+    /** Only one caller at a time may start processes or advance time. */
     private void inTurn(Runnable call) {
         turn.lock();
         try {
@@ -150,7 +150,7 @@ final class ChannelPeers implements StoreUnderTest, LeaseStore, WakeUps {
     private PeerLeaseStore start(ProcessId process, TimeSource clocks) {
         Map<String, URI> members = new TreeMap<>();
         VOTERS.forEach(voter -> members.put(voter, network.address(voter)));
-        // Links compare clocks; those that are suspended by a test are not theirs.
+        // Links compare clocks, so they must not use the clocks that a test suspends.
         PeerChannel channel = new PeerChannelBuilder(
                         process, network.transport(process.nodeId()), network.time, network.scheduler())
                 .members(members)
@@ -166,7 +166,7 @@ final class ChannelPeers implements StoreUnderTest, LeaseStore, WakeUps {
         store.start();
         if (!VOTERS.contains(process.nodeId())) {
             network.await("links", () -> channel.members().stream().allMatch(m -> m.state() == MemberState.UP));
-            network.await("a worker may ask", () -> store.state() == PeerState.READY);
+            network.await("the worker is ready", () -> store.state() == PeerState.READY);
         }
         return store;
     }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/** Two ends, and what somebody between them, or in place of one, can do. */
+/** Tests the handshake between two ends, including what a man in the middle or an impostor can do. */
 class HandshakeTests {
 
     private static final Destination TALK = new Destination("talk");
@@ -121,7 +121,7 @@ class HandshakeTests {
         assertThat(other.cause).isEqualTo(Cause.SECRET);
     }
 
-    /** Whatever is changed on the way is noticed: by the dialer in the acceptor's proof. */
+    /** Any change in transit is detected when the dialer verifies the acceptor's proof. */
     @TestFactory
     Stream<DynamicTest> everyFieldOfTheGreetingsIsProved() {
         return Stream.of("cluster", "node", "incarnation", "group", "versions", "clock", "nonce", "unknown-here")
@@ -168,7 +168,7 @@ class HandshakeTests {
         assertThat(dialer.cause).isEqualTo(Cause.TOO_LATE);
     }
 
-    /** The table of states, asked from outside: whatever is not the next word of the conversation ends it. */
+    /** Tests the state table from outside: any frame that is not expected next ends the conversation. */
     @TestFactory
     Stream<DynamicTest> nothingIsHeardOutOfItsOrder() {
         List<Frame> frames = List.of(
@@ -243,7 +243,7 @@ class HandshakeTests {
         shake(dialer, acceptor);
 
         assertThat(acceptor.cause).isEqualTo(Cause.VERSION);
-        assertThat(dialer.reason).contains("speaks versions 2").contains("speaks [1]");
+        assertThat(dialer.reason).contains("supports protocol versions 2").contains("supports [1]");
     }
 
     @Test
@@ -282,9 +282,9 @@ class HandshakeTests {
         End dialer = dialer("a", KNOWN);
         End acceptor = acceptor("b", KNOWN);
         shake(dialer, acceptor);
-        int handshake = 2;
+        int handshakeFrames = 2;
 
-        for (int i = handshake; i < LinkLimits.FRAMES_PER_SECOND; i++) {
+        for (int i = handshakeFrames; i < LinkLimits.FRAMES_PER_SECOND; i++) {
             acceptor.hear(List.of(new Ping(i)));
         }
         assertThat(acceptor.link.isUp()).isTrue();
@@ -306,7 +306,7 @@ class HandshakeTests {
         return new Moment(now.nanos() + passed.toNanos(), now.micros() + passed.toNanos() / 1_000);
     }
 
-    /** An end that has come so far by what an honest other end has said. */
+    /** Returns an end that has reached the given state through a valid handshake. */
     private End in(LinkState state) {
         boolean isDialer = state == LinkState.GREETED || state == LinkState.PROVED;
         End dialer = dialer("a", KNOWN);
@@ -372,7 +372,7 @@ class HandshakeTests {
             link.opened(certified, now);
         }
 
-        /** One that is not open yet. */
+        /** Creates an end that is not open yet. */
         End(String expected, LinkIdentity own) {
             link = new Link(expected, own, this, now);
         }

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Control is urgent, however much data is under way; and what waits is bounded. */
+/** Control messages have priority regardless of how much data is in flight, and both queues are bounded. */
 class LanesTests {
 
     private static final Destination TALK = new Destination("talk");
@@ -40,7 +40,7 @@ class LanesTests {
         }
         assertThat(megabytes).isGreaterThan(3_000_000);
 
-        // A window and a batch at 100 MB a second, and the way.
+        // One window and one batch at 100 MB/s, plus the network delay.
         long bound = (2L * Body.LONGEST + 3 * 32_768) * 10 + 2 * SimulatedChannels.DELAY.toNanos();
         for (int i = 0; i < 20; i++) {
             int before = arrivals.size();
@@ -49,7 +49,7 @@ class LanesTests {
             network.await("control", () -> arrivals.size() > before);
             assertThat(arrivals.get(before) - sent.nanos()).isLessThan(bound);
         }
-        assertThat(a.waiting(Lane.DATA)).as("data still waits").isPositive();
+        assertThat(a.waiting(Lane.DATA)).as("data is still queued").isPositive();
         int all = megabytes / Body.LONGEST;
         network.await("all data", () -> data[0] == all);
         assertThat(a.waiting(Lane.DATA)).isZero();
@@ -67,12 +67,12 @@ class LanesTests {
             int taken = 0;
             while (a.send("b", lane, TALK, LARGE)) {
                 taken++;
-                assertThat(taken).as("messages taken").isLessThan(1_000);
+                assertThat(taken).as("messages accepted").isLessThan(1_000);
             }
             assertThat(a.counts().dropped(lane)).isEqualTo(1);
         }
 
-        network.await("the link is given up", () -> a.members().get(0).state() == MemberState.GONE);
+        network.await("the link times out", () -> a.members().get(0).state() == MemberState.GONE);
         assertThat(a.waiting(Lane.CONTROL) + a.waiting(Lane.DATA)).isZero();
     }
 

@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The contract of stores, over links. */
+/** Runs the lease store contract over links. */
 class LeaseStoreOverChannelsTests extends LeaseStoreContract {
 
     @Override

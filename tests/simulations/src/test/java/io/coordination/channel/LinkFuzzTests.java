@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
- * One honest end, and anything at all from the other: nothing is thrown, nobody who does not know the secret comes up, and what
- * waits to be said stays small. {@code -Dlink.conversations=N} has N conversations.
+ * Sends arbitrary frames to a well-behaved end. No exception may be thrown, no link may come up without the secret, and
+ * the outgoing queue must stay small. {@code -Dlink.conversations=N} sets the number of conversations.
  */
 class LinkFuzzTests {
 
@@ -53,7 +53,7 @@ class LinkFuzzTests {
                 link.received(List.of(stranger.frame()), now);
                 link.tick(now);
                 assertThat(link.isUp()).as("up, seed " + seed).isFalse();
-                assertThat(link.next()).as("said, seed " + seed).hasSizeLessThan(4);
+                assertThat(link.next()).as("outgoing frames, seed " + seed).hasSizeLessThan(4);
             }
             assertThat(owner.delivered).as("delivered, seed " + seed).isZero();
             refused += link.isClosed() ? 1 : 0;
@@ -80,7 +80,7 @@ class LinkFuzzTests {
             Stranger member = new Stranger(random);
             for (int i = random.nextInt(20); i >= 0; i--) {
                 acceptor.received(List.of(member.frame()), start);
-                assertThat(acceptor.next()).as("said, seed " + seed).hasSizeLessThan(4);
+                assertThat(acceptor.next()).as("outgoing frames, seed " + seed).hasSizeLessThan(4);
             }
             refused += acceptor.isClosed() ? 1 : 0;
             heard += owner.delivered > 0 ? 1 : 0;
@@ -104,7 +104,7 @@ class LinkFuzzTests {
                 List.of());
     }
 
-    /** Says frames that are half right at best: it knows everything but the secret. */
+    /** Generates frames that are at best partly valid. It knows everything except the secret. */
     private final class Stranger {
 
         private final SplittableRandom random;

@@ -18,7 +18,7 @@ class LinkRunnerTests {
 
     private final VirtualTime time = new VirtualTime();
 
-    /** Takes each write at once, but for one that the test holds back. */
+    /** Completes each write immediately, except for one that the test holds back. */
     private static final class TestPipe implements Pipe {
 
         private final Queue<Frame> frames = new ArrayDeque<>();
@@ -125,7 +125,7 @@ class LinkRunnerTests {
             taken.add(dialer.offer(Lane.CONTROL, new Destination("talk"), Body.of(new byte[LARGE])));
         }
         assertThat(taken).containsOnly(true);
-        assertThat(pipe.writes).as("while the first one is under way").isEqualTo(1);
+        assertThat(pipe.writes).as("while the first write is in flight").isEqualTo(1);
         pipe.held.run();
 
         assertThat(pipe.frames).hasSize(60);

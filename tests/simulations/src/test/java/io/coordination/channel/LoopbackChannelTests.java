@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/** The contract in real time, with links whose steps several threads take. */
+/** Runs the contract in real time, with several threads running the steps of each link. */
 class LoopbackChannelTests extends ChannelContract {
 
     @Override

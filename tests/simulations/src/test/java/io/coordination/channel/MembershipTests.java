@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Who is there, as pings and links tell, in virtual time. */
+/** Tests in virtual time how pings and links determine which instances are present. */
 class MembershipTests {
 
     private final SimulatedChannels network = new SimulatedChannels();
@@ -112,7 +112,7 @@ class MembershipTests {
         PeerChannel hub = started("a", 1);
         PeerChannel worker = started("worker", 1);
         untilUp(worker);
-        // Its machine is gone: the hub's end of the link stays open.
+        // Its machine is gone, so the hub's end of the link stays open.
         network.network.unplug("worker");
         long died = network.time.now().nanos();
         PeerChannel successor = channel("worker", 2, "elsewhere");
@@ -136,7 +136,7 @@ class MembershipTests {
         network.time.advance(Duration.ofMinutes(1));
         long inTheSecond = a.counts().dialFailures() - afterOneMinute;
 
-        // Two nodes, pauses of 1.5 to 3 s
+        // Two instances to dial, at intervals of 1.5 to 3 s
         assertThat(inTheSecond).isBetween(2 * 60_000L / 3_000, 2 * 60_000L / 1_500);
         assertThat(afterOneMinute).isGreaterThan(inTheSecond);
     }

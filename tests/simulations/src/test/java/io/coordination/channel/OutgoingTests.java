@@ -27,7 +27,10 @@ class OutgoingTests {
         }
     }
 
-    /** The last data tells the others that this process leaves. Without it they wait for the process, and so do their publishers. */
+    /**
+     * The last data notifies the other processes that this process is leaving. Without it, they and their publishers
+     * would wait for the process.
+     */
     @Test
     void dataThatWaitsLeavesBeforeTheGoodbyeAsFarAsTheWindowAllows() {
         Destination messages = new Destination("messages");
@@ -46,7 +49,7 @@ class OutgoingTests {
                 .containsExactly("data 1", "data 2", "data 3", "data 4", "Refused");
     }
 
-    /** Whoever pings and does not read makes nothing grow. */
+    /** A remote end that pings without reading must not make the queue grow. */
     @Test
     void ofPingsAndPongsOnlyTheLatestWaits() {
         Moment now = START;

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
-/** The links of a process that can be paused: what comes meanwhile is taken when it runs again. */
+/** The links of a process that can be paused. Messages that arrive during a pause are processed when it resumes. */
 public record PausingChannel(Channel links, Executor process) implements Channel {
 
     @Override
@@ -20,7 +20,7 @@ public record PausingChannel(Channel links, Executor process) implements Channel
                     try {
                         receiver.received(from, body);
                     } catch (MalformedMessageException e) {
-                        throw new AssertionError("Nothing malformed is sent", e);
+                        throw new AssertionError("No malformed message should be sent", e);
                     }
                 }));
     }

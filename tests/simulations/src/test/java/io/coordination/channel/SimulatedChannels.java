@@ -11,7 +11,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
-/** Channels in virtual time, on a network with a millisecond of delay and 100 MB a second. */
+/** Channels in virtual time, on a network with a delay of 1 ms and a bandwidth of 100 MB/s. */
 final class SimulatedChannels implements ChannelsUnderTest {
 
     static final Duration DELAY = Duration.ofMillis(1);

@@ -14,7 +14,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** Links between processes that lose, double and reorder what they carry, have no room now and then, and break. */
+/** Links between processes that lose, duplicate and reorder messages, occasionally have no capacity, and break. */
 public final class SimulatedLinks {
 
     private static final long MILLIS = 1_000_000;
@@ -32,16 +32,16 @@ public final class SimulatedLinks {
     public long messages;
     public long bytes;
 
-    /** What else is lost. */
+    /** Selects additional messages to lose. */
     public Loss losing = (from, to, message) -> false;
 
-    /** Whether any link was ever cut. */
+    /** Whether any link has ever been cut. */
     public boolean wereCut;
 
-    /** Whether the members of each end are registered, and so known to run. */
+    /** Whether the members of each end are registered, and therefore known to be running. */
     public boolean areDiscovered;
 
-    /** Whether an end without links says that it is alone. */
+    /** Whether an end without links reports that it is alone. */
     public boolean knowWhenAlone;
 
     public SimulatedLinks(VirtualTime time, SplittableRandom random, double loss, double doubling, double fullness) {
@@ -53,21 +53,25 @@ public final class SimulatedLinks {
         this.reorders = random.nextBoolean();
     }
 
-    /** Without faults: everything comes after a millisecond, in its order. */
+    /** Returns links without faults, on which every message arrives in order after 1 ms. */
     public static SimulatedLinks withoutFaults(VirtualTime time) {
         SimulatedLinks links = new SimulatedLinks(time, new SplittableRandom(0), 0, 0, 0);
         links.heal();
         return links;
     }
 
-    /** @param isWorker whether it has links to voters only */
+    /**
+     * Adds a process.
+     *
+     * @param isWorker whether the process links only to voters
+     */
     public End join(ProcessId process, boolean isWorker) {
         End end = new End(process, isWorker);
         ends.put(process.nodeId(), end);
         return end;
     }
 
-    /** Links come up, for a process that has subscribed. */
+    /** Brings up the links of a process that has subscribed. */
     public void connect(End end) {
         for (End other : List.copyOf(ends.values())) {
             if (other != end && areLinked(end, other)) {
@@ -86,7 +90,7 @@ public final class SimulatedLinks {
         wereLinked.forEach(other -> other.tell(end, MemberState.SUSPECTED));
     }
 
-    /** Leaves, and tells the linked processes that this is a normal stop. */
+    /** Leaves, and notifies the linked processes that this is a normal stop. */
     public void shutDown(End end) {
         List<End> wereLinked = ends.values().stream()
                 .filter(other -> other != end && areLinked(end, other))
@@ -133,12 +137,12 @@ public final class SimulatedLinks {
         return !(one.isWorker && other.isWorker) && !cut.containsKey(key(one.process.nodeId(), other.process.nodeId()));
     }
 
-    /** Whether everything comes that was sent while there was a link, once. */
+    /** Returns whether every message that was sent over an existing link arrives exactly once. */
     public boolean isReliable() {
         return loss == 0 && fullness == 0;
     }
 
-    /** How long two processes have not been linked that were; 0 if they are. */
+    /** Returns how long two previously linked processes have been unlinked, or 0 if they are linked. */
     public long apart(End one, End other) {
         String link = key(one.process.nodeId(), other.process.nodeId());
         long since = Math.min(one.goneAt, other.goneAt);
@@ -152,7 +156,7 @@ public final class SimulatedLinks {
         return one.compareTo(other) < 0 ? one + "|" + other : other + "|" + one;
     }
 
-    /** Decides what is lost. */
+    /** Decides which messages are lost. */
     public interface Loss {
         boolean isLost(ProcessId from, ProcessId to, Body message);
     }
@@ -175,7 +179,7 @@ public final class SimulatedLinks {
             this.isWorker = isWorker;
         }
 
-        /** Its configuration names a node, which has not been linked yet. */
+        /** Adds an instance from the configured member list that has not been linked yet. */
         public void list(String node) {
             members.put(node, new Member(node, null, MemberState.GONE, null, null, null, null, "new"));
         }
@@ -197,7 +201,7 @@ public final class SimulatedLinks {
             whenAwake(() -> watchers.forEach(watcher -> watcher.accept(new MemberChange(known, now))));
         }
 
-        /** The process does nothing for a while. Its links stay, and it catches up with all events afterwards. */
+        /** Freezes the process for the given time. Its links stay up, and it catches up with all events afterwards. */
         public void freeze(Duration length) {
             isFrozen = true;
             time.at(time.now().nanos() + length.toNanos(), () -> {
@@ -210,7 +214,7 @@ public final class SimulatedLinks {
             return isFrozen;
         }
 
-        /** Runs a task of this process at a time, or when it is no longer frozen. */
+        /** Runs a task of this process at the given time, or as soon as the process is no longer frozen. */
         public Scheduler.Scheduled at(long nanos, Runnable task) {
             return time.at(nanos, () -> whenAwake(task));
         }
@@ -259,18 +263,18 @@ public final class SimulatedLinks {
             }
             to.at(at, () -> {
                 Receiver receives = to.receivers.get(destination);
-                // What a process has sent may come after its end.
+                // A message may arrive after its sender has terminated.
                 if (receives != null && !to.isGone() && isOpen(this, to)) {
                     try {
                         receives.received(process, body);
                     } catch (MalformedMessageException e) {
-                        throw new AssertionError("Nothing malformed is sent", e);
+                        throw new AssertionError("No malformed message should be sent", e);
                     }
                 }
             });
         }
 
-        /** Something comes from another process, whoever has made it. */
+        /** Delivers an arbitrary message as if it came from another process. */
         public void hand(ProcessId from, Body body) throws MalformedMessageException {
             receivers.get(new Destination("messages")).received(from, body);
         }

@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Instances tell each other how their connections stand, in time that passes when the test says so. */
+/** Instances report the state of their connections to each other, in virtual time. */
 class ConnectionsTests {
 
     private static final Duration SECOND = Duration.ofSeconds(1);
@@ -134,7 +134,7 @@ class ConnectionsTests {
     void reportsAreReadAsTheyWereWritten() {
         Report report = new Report(new ProcessId("node 1", 17), "bank of 2", 3, ConnectionState.FAILED);
         assertThat(Report.parse(report.toText())).isEqualTo(report);
-        // Of version 1, which never changes
+        // The format of version 1, which must never change
         assertThat(report.toText()).isEqualTo("17 3 FAILED 6 node 1bank of 2");
         assertThat(PublishedConnections.TOPIC).isEqualTo("coordination.connections");
         assertThatIllegalArgumentException().isThrownBy(() -> Report.parse("1 2 CONNECTED 99 short"));
