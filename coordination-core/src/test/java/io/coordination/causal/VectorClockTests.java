@@ -188,10 +188,10 @@ class VectorClockTests {
     void aNegativeCountIsRefused() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> VectorClock.of(Map.of("a", -1L)))
-                .withMessageContaining("\"a\" was -1");
+                .withMessageContaining("\"a\" must not be negative, but was -1");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> NOTHING.with("a", -1))
-                .withMessageContaining("\"a\" was -1");
+                .withMessageContaining("\"a\" must not be negative, but was -1");
     }
 
     @Test
