@@ -38,7 +38,10 @@ import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A process of an {@link Evening}, with all that an application has of it: a vote, locks, operations, states, messages, a leader. */
+/**
+ * One process of the {@link Evening} simulation, with everything an application would have: a voter, locks, operations,
+ * states, messages and leader election.
+ */
 final class Box {
 
     private static final String EXPIRY = "expiry";
@@ -50,7 +53,7 @@ final class Box {
     final PausingTime time;
     final SimulatedLinks.End end;
 
-    /** Orders of which it was told that they are sold. */
+    /** The orders for which this process has received a sale message. */
     final Set<String> heard = new HashSet<>();
 
     private final Evening evening;
@@ -123,7 +126,7 @@ final class Box {
 
     // ---- buyers
 
-    /** Somebody comes and wants a seat. */
+    /** Simulates a buyer who requests a seat. */
     void buy(int seat) {
         time.execute(() -> {
             String order = self + "#" + ++orders;
@@ -142,7 +145,7 @@ final class Box {
         OperationHandle<String> handle = operations.submit(Operation.ofAsync("purchase", purchase::begin)
                 .withKey(Integer.toString(seat))
                 .withTimeout(Duration.ofSeconds(5))
-                // The pause before another attempt would stop all processes: they share a thread
+                // A backoff before another attempt would block all processes, because they share one thread
                 .withOptions(options -> options.withRollbackAttempts(1))
                 .withRollback(purchase::undo));
         lease.onLost(loss -> handle.cancel("its lease is lost"));
@@ -208,14 +211,14 @@ final class Box {
     private void hear(String sold) {
         String[] words = sold.split(" ", 2);
         if (!heard.add(words[1])) {
-            evening.problem(self + " is told twice that " + words[1] + " is sold");
+            evening.problem(self + " was notified twice that " + words[1] + " is sold");
         }
         if (!evening.theatre.tickets(Integer.parseInt(words[0])).contains(words[1])) {
-            evening.problem(self + " is told that " + words[1] + " is sold, which it is not");
+            evening.problem(self + " was notified that " + words[1] + " is sold, but it is not");
         }
     }
 
-    /** How far it is with messages, for people. */
+    /** Returns a human-readable status of message delivery. */
     String progress() {
         return messages.status().toString();
     }
@@ -233,17 +236,17 @@ final class Box {
 
         @Override
         public void joined() {
-            evening.say(self + " takes part");
+            evening.say(self + " joins");
         }
 
         @Override
         public void left(MemberLeft left) {
-            evening.say(self + " goes on without " + left);
+            evening.say(self + " continues without " + left);
         }
 
         @Override
         public void skipped(MessagesSkipped skipped) {
-            evening.say(self + " is not given " + skipped);
+            evening.say(self + " skips " + skipped);
         }
     }
 

@@ -21,8 +21,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An evening at the box office: three processes with all that this library has sell seats from one database, while they are killed, paused and cut off from each
- * other. Then all is well, and what was sold, paid and told has to agree. One seed decides everything.
+ * Simulates an evening at a box office. Three processes that use every feature of this library sell seats from one
+ * database while they are killed, paused and partitioned. The faults then end, and the sales, payments and
+ * notifications must be consistent. The run is deterministic for a given seed.
  */
 final class Evening {
 
@@ -62,7 +63,7 @@ final class Evening {
         pass(5_000);
         for (int step = 0; step < STEPS; step++) {
             fault();
-            // Later seats are sold later
+            // Higher seat numbers are sold in later steps
             anyone().buy(Math.min(SEATS - 1, step * SEATS / STEPS + random.nextInt(2)));
             pass(random.nextInt(8) == 0 ? random.nextInt(6_000) : random.nextInt(400));
         }
@@ -120,7 +121,7 @@ final class Evening {
         say("heals");
         links.heal();
         GROUP.voters().stream().filter(node -> !running.containsKey(node)).forEach(this::start);
-        // Whoever is paused wakes, leases run out, somebody is elected, reservations expire
+        // Allow time for paused processes to resume, leases and reservations to expire, and a leader to be elected
         pass(40_000);
         published.clear();
     }
@@ -135,13 +136,13 @@ final class Evening {
         }
     }
 
-    /** What is sold, paid, promised and told at the end. */
+    /** Verifies that the sales, payments, reported outcomes and notifications are consistent at the end. */
     private void compare() {
         Map<String, Integer> sold = new HashMap<>();
         for (int seat = 0; seat < SEATS; seat++) {
             List<String> tickets = theatre.tickets(seat);
             if (tickets.size() != 1) {
-                problem("seat " + seat + " is sold to " + tickets + ", though it was asked for again and again");
+                problem("seat " + seat + " is sold to " + tickets + ", although it was requested repeatedly");
             }
             for (String order : tickets) {
                 sold.put(order, seat);
@@ -157,16 +158,15 @@ final class Evening {
         });
         promises.forEach((order, isSold) -> {
             if (isSold != sold.containsKey(order)) {
-                problem("the buyer of " + order + " was told " + (isSold ? "yes" : "no"));
+                problem("the buyer of " + order + " was wrongly notified of " + (isSold ? "a sale" : "a refusal"));
             }
         });
         for (Box box : running.values()) {
             if (!box.heard.containsAll(published)) {
-                problem(box.self + " has heard of " + box.heard + ", and not of all of " + published + ": "
-                        + box.progress());
+                problem(box.self + " received " + box.heard + ", which does not include all of " + published + ": " + box.progress());
             }
             if (!box.isIdle()) {
-                problem(box.self + " still holds something, or runs something");
+                problem(box.self + " still holds a lock or runs an operation");
             }
         }
         if (!problems.isEmpty()) {
@@ -188,9 +188,12 @@ final class Evening {
         }
     }
 
-    // ---- what boxes do and say
+    // ---- callbacks for the instances
 
-    /** Something is sent to the database, which does it whatever becomes of the process; the process hears of it when it runs. */
+    /**
+     * Sends work to the database, which runs it regardless of what happens to the process. The process receives the
+     * result when it next runs.
+     */
     void transaction(Box box, Runnable work, Consumer<? super @Nullable RuntimeException> reply) {
         long way = MILLIS * (1 + random.nextInt(random.nextInt(10) == 0 ? 1_500 : 20));
         time.at(time.now().nanos() + way, () -> {
@@ -204,7 +207,7 @@ final class Evening {
         });
     }
 
-    /** The buyer is told yes, or no, or that nobody knows. */
+    /** Records the outcome reported to the buyer: sold, refused or unknown. */
     void told(String order, @Nullable Throwable failure) {
         Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
         String what = cause == null ? "sold" : cause.getClass().getSimpleName();

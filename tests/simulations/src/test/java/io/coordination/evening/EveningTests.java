@@ -7,12 +7,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Everything together. */
+/** Tests all features together. */
 class EveningTests {
 
     private static final long SEEDS = Long.getLong("walk.seeds", 40);
 
-    /** What 100 seeds contain at least. */
+    /** The minimum event counts per 100 seeds. */
     private static final Map<String, Long> LEAST =
             Map.of("kills", 50L, "pauses", 100L, "cuts", 100L, "sold", 1_000L, "undone", 50L, "expired", 10L);
 

@@ -2,7 +2,7 @@ package io.coordination.evening;
 
 import io.coordination.state.StateDefinition;
 
-/** How far an order is. */
+/** The state of an order. */
 enum OrderState {
     RESERVED,
     PAID,

@@ -12,12 +12,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * One who buys a seat: looks whether it is free, reserves it, pays, is booked as having paid, gets the ticket. Each is a transaction of its own, and the
- * process may be paused, or die, between any two.
+ * The purchase of a seat: check that it is free, reserve it, pay, record the payment, and issue the ticket. Each step
+ * is a separate transaction, and the process may be paused or killed between any two steps.
  */
 final class Purchase {
 
-    /** After that the leader gives the seat back. */
+    /** After this time, the leader releases the reservation. */
     private static final long RESERVED_FOR = Duration.ofSeconds(8).toNanos();
 
     private final Evening evening;
@@ -92,7 +92,7 @@ final class Purchase {
         evening.theatre.issue(seat, order);
     }
 
-    /** All of it or, if the lock is lost, nothing: then it is for the leader. */
+    /** Undoes the whole purchase. If the lock is lost, does nothing and leaves the cleanup to the leader. */
     void undo(RollbackContext why) {
         if (lease.state() == LeaseState.LOST) {
             evening.count("left to the leader");
@@ -108,7 +108,7 @@ final class Purchase {
         evening.count("undone");
     }
 
-    /** No for an answer. */
+    /** Signals that the purchase was refused. */
     static final class RefusedException extends RuntimeException {
 
         private static final long serialVersionUID = 1L;

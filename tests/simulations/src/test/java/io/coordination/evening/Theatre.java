@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The database of all instances. Each call is a transaction, or a part of one: either all of it happens or, if it throws, nothing. Nothing
- * here keeps a seat from being sold twice but the fence.
+ * The database shared by all instances. Each call is a transaction or part of one: it either takes full effect or
+ * throws an exception and has none. Only the fencing check prevents a seat from being sold twice.
  */
 final class Theatre {
 
@@ -46,7 +46,7 @@ final class Theatre {
         reservations.put(seat, new Reservation(order, until));
     }
 
-    /** Those whose buyer has not come back in time. */
+    /** Returns the reservations whose buyer did not finish in time. */
     Map<Integer, Reservation> expired(long now) {
         Map<Integer, Reservation> expired = new LinkedHashMap<>(reservations);
         expired.values().removeIf(reservation -> reservation.until() > now);

@@ -3,7 +3,7 @@ package io.coordination.job;
 import io.coordination.job.JobRun.Outcome;
 import org.jspecify.annotations.Nullable;
 
-/** A claim that the store has written, and all that has really happened to it. */
+/** A claim that the store has written, and what actually happened to it. */
 final class Attempt {
 
     final String job;
@@ -17,11 +17,11 @@ final class Attempt {
     boolean wasTakenForCrashed;
     long endedAt = Long.MAX_VALUE;
 
-    /** Null before the end, and if the lock was unavailable. */
+    /** Null until the attempt ends, and if the lock was unavailable. */
     @Nullable
     Outcome outcome;
 
-    /** The outcome in its latest line of the history. */
+    /** The outcome in its latest history line. */
     @Nullable
     Outcome recorded;
 

@@ -6,10 +6,10 @@ import java.util.Objects;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
 
-/** The ticks of a job according to the manual, without any shipped code. */
+/** The ticks of a job as the manual specifies them, computed without any production code. */
 sealed interface ExpectedTicks {
 
-    /** The first tick that can follow a run for {@code tick} that has ended at {@code end}. */
+    /** Returns the first tick that can follow a run for {@code tick} that ended at {@code end}. */
     long following(long tick, long end);
 
     /** The ticks after {@code tick}, up to and including {@code until}. */
@@ -61,7 +61,7 @@ sealed interface ExpectedTicks {
             return end + interval;
         }
 
-        /** A tick needs the end of a run, so none can be missed. */
+        /** Each tick depends on the end of a run, so no tick can be missed. */
         @Override
         public List<Long> between(long tick, long until) {
             return List.of();

@@ -8,7 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Checks that the history and the status of one job agree with the real runs. */
+/** Checks that the history and status of one job match the actual runs. */
 final class HistoryInvariants {
 
     private static final long OVERDUE_AFTER = 60_000;
@@ -20,7 +20,7 @@ final class HistoryInvariants {
     private final Set<Attempt> failuresSinceSuccess = new HashSet<>();
     private long lastSuccess;
 
-    /** The next tick lies between these two. They differ if a run may have skipped ticks. */
+    /** The next tick lies between these two times. They differ if a run may have skipped ticks. */
     private long earliestTick;
 
     private long latestTick;
@@ -34,7 +34,7 @@ final class HistoryInvariants {
         return earliestTick;
     }
 
-    /** The owner has written the end of its run. */
+    /** Called when the owner has written the end of its run. */
     void reported(Attempt attempt, JobRun run) {
         world.require(
                 attempt.recorded == null || (attempt.recorded == Outcome.CRASHED && attempt.wasTakenForCrashed),
@@ -52,7 +52,7 @@ final class HistoryInvariants {
         add(attempt, run);
     }
 
-    /** Another instance has written the end of this run. */
+    /** Called when another instance has written the end of this run. */
     void suspected(Attempt attempt, JobRun run) {
         world.require(run.outcome() == Outcome.CRASHED, "the history has a wrong outcome", List.of(attempt, run));
         add(attempt, run);
@@ -78,14 +78,14 @@ final class HistoryInvariants {
         closed();
     }
 
-    /** A claim has left the row, with or without a line in the history. */
+    /** Called when a claim has been removed from the row, with or without a history line. */
     void closed() {
         latestTick = job.expected().following(world.now(), world.now());
     }
 
     void check(JobStatus status, List<JobRun> history, boolean isClaimed) {
-        world.require(history.equals(lastRuns), "the history does not have the last runs", job.name());
-        world.require((status.running() != null) == isClaimed, "the status has a wrong present run", status);
+        world.require(history.equals(lastRuns), "the history does not match the latest runs", job.name());
+        world.require((status.running() != null) == isClaimed, "the status has a wrong current run", status);
         world.require(
                 status.failures() == failuresSinceSuccess.size(), "the status has a wrong count of failures", status);
         long reported = status.lastSuccess() == null ? 0 : status.lastSuccess().toEpochMilli();
@@ -96,9 +96,9 @@ final class HistoryInvariants {
         long limit = world.now() - OVERDUE_AFTER;
         if (status.overdue()) {
             world.count("overdue jobs");
-            world.require(earliestTick < limit + TOLERANCE, "a punctual job is overdue", status);
+            world.require(earliestTick < limit + TOLERANCE, "an on-time job is reported as overdue", status);
         } else if (!isClaimed && earliestTick > 0) {
-            world.require(latestTick > limit - TOLERANCE, "a job that has stopped is not overdue", status);
+            world.require(latestTick > limit - TOLERANCE, "a stopped job is not reported as overdue", status);
         }
     }
 }

@@ -4,18 +4,21 @@ import io.coordination.Mutant;
 import io.coordination.Mutation;
 import java.util.stream.Stream;
 
-/** The rules of scheduled jobs, each weakened. */
+/** Mutations that each weaken one rule of scheduled jobs. */
 final class JobMutations {
 
     private static final String NO_CLAIM = "a run begins without a claim";
-    private static final String SECOND_CLAIM = "a claim replaces another one";
-    private static final String WRONG_CRASH = "a healthy instance is taken for crashed";
+    private static final String SECOND_CLAIM = "a claim replaces another claim";
+    private static final String WRONG_CRASH = "a healthy instance is considered crashed";
     private static final String EARLY_CRASH = "a crash is recorded within the lease";
-    private static final String TOO_SOON = "a tick follows the last one too soon";
-    private static final String LOST = "a tick is lost although both choices are on";
-    private static final String MISSED = "a tick is missed although an instance and the store are there";
+    private static final String TOO_SOON = "a tick follows the previous tick too soon";
+    private static final String LOST = "a tick is lost although retries and catch-up are enabled";
+    private static final String MISSED = "a tick is missed although an instance and the store are available";
 
-    /** The JVM cannot replace the record {@link JobState}, whose components have annotations. So its callers are mutated. */
+    /**
+     * The JVM cannot redefine the record {@link JobState}, because its components have annotations. Its callers are
+     * mutated instead.
+     */
     private static final String END = "state.after(claim, result, settings)";
 
     private JobMutations() {}
@@ -24,31 +27,31 @@ final class JobMutations {
         return Stream.of(ofClaims(), ofCrashes(), ofTicks(), ofReports()).flatMap(mutations -> mutations);
     }
 
-    /** No job of a dense walk stands still for a minute. */
+    /** Kept separate, because no job in a dense walk is idle for a minute. */
     static Stream<Mutation> ofOverdueJobs() {
         return Stream.of(
                 new Mutation(
                         "no job is overdue",
-                        "a job that has stopped is not overdue",
+                        "a stopped job is not reported as overdue",
                         Mutant.of(
                                 Timetable.class, "excusedUntil.isBefore(limit)", "excusedUntil.isAfter(Instant.MAX)")),
                 new Mutation(
                         "a job is overdue before its tick",
-                        "a punctual job is overdue",
+                        "an on-time job is reported as overdue",
                         Mutant.of(Timetable.class, "minus(OVERDUE_AFTER)", "plus(OVERDUE_AFTER.multipliedBy(30))")));
     }
 
     private static Stream<Mutation> ofClaims() {
         return Stream.of(
                 new Mutation(
-                        "a refused claim counts",
+                        "a refused claim is treated as granted",
                         NO_CLAIM,
                         Mutant.of(
                                 Firing.class,
                                 "job.claimAnswered(change, isClaimed,",
                                 "job.claimAnswered(change, true,")),
                 new Mutation(
-                        "an unanswered claim counts",
+                        "an unconfirmed claim is treated as granted",
                         NO_CLAIM,
                         Mutant.of(JobWatch.class, "if (!settings.firesWithoutStore()) {", "if (false) {")),
                 new Mutation(
@@ -67,8 +70,8 @@ final class JobMutations {
                                 "state.running() == null ? state.crashed() : state.running()",
                                 "state.running() == null ? state.crashed() : run.claim")),
                 new Mutation(
-                        "a read that was sent before a claim is believed",
-                        "a run is missing in the history",
+                        "a read sent before a claim is trusted",
+                        "a run is missing from the history",
                         Mutant.of(
                                 JobWorker.class,
                                 ".filter(Look::isCurrent).forEach(look -> look.job.read(",
@@ -82,24 +85,24 @@ final class JobMutations {
                         WRONG_CRASH,
                         Mutant.of(OwnRun.class, "boolean sendsHeartbeats(Now now) {", "$0 if (true) return false;")),
                 new Mutation(
-                        "a heartbeat does not end the silence",
+                        "a heartbeat does not reset the crash timeout",
                         EARLY_CRASH,
                         Mutant.of(JobView.class, "&& stored == version", "")),
                 new Mutation(
-                        "half a lease of silence is a crash",
+                        "a crash is assumed after half a lease",
                         EARLY_CRASH,
                         Mutant.of(JobView.class, "silence >= lease", "silence >= lease / 2")),
                 new Mutation(
-                        "an outage counts as silence",
+                        "an outage counts toward the crash timeout",
                         WRONG_CRASH,
                         Mutant.of(JobView.class, "isReachable && stored", "stored")
                                 .and(JobView.class, "lease / 2", "isReachable ? $0 : Long.MAX_VALUE")),
                 new Mutation(
-                        "a pause of all instances counts as silence",
+                        "a pause of all instances counts toward the crash timeout",
                         WRONG_CRASH,
                         Mutant.of(JobView.class, "Math.min(now.nanos() - readAt, lease / 2)", "now.nanos() - readAt")),
                 new Mutation(
-                        "no silence is a crash",
+                        "a crash is never assumed",
                         "a claim stays in the store",
                         Mutant.of(JobView.class, "silence >= lease", "false")),
                 new Mutation(
@@ -110,7 +113,7 @@ final class JobMutations {
                                 "state.retry(settings)",
                                 "state.retry(settings.withRetriesAfterCrash(100))")),
                 new Mutation(
-                        "the last retry is left out",
+                        "the last retry is skipped",
                         LOST,
                         Mutant.of(
                                 JobWatch.class,
@@ -131,14 +134,14 @@ final class JobMutations {
                                 "state.running() == null ? state.crashed() :",
                                 "state.running() == null ? run.claim :")),
                 new Mutation(
-                        "a lingering lock ends a retry or a missed tick",
+                        "a lingering lock cancels a retry or a missed tick",
                         LOST,
                         Mutant.of(
                                 OwnRun.class,
                                 "JobTick.Cause.CATCH_UP) { return false;",
                                 "JobTick.Cause.CATCH_UP) { return true;")),
                 new Mutation(
-                        "a lingering lock ends the next tick", LOST, Mutant.of(OwnRun.class, "&& !mayBeLeftOver", "")));
+                        "a lingering lock cancels the next tick", LOST, Mutant.of(OwnRun.class, "&& !mayBeLeftOver", "")));
     }
 
     private static Stream<Mutation> ofTicks() {
@@ -152,7 +155,7 @@ final class JobMutations {
                         TOO_SOON,
                         Mutant.of(OwnRun.class, END, "$0.withCursors(state.cursors(), state.lastCronTick())")),
                 new Mutation(
-                        "each schedule runs a common time",
+                        "a time shared by two schedules runs for each of them",
                         TOO_SOON,
                         Mutant.of(Timetable.class, "cursor, state.lastCronTick())", "cursor, Instant.EPOCH)")),
                 new Mutation(
@@ -168,15 +171,15 @@ final class JobMutations {
                         "a tick runs within the initial delay",
                         Mutant.of(JobRegistry.class, "initialDelay.toNanos()", "0 * $0")),
                 new Mutation(
-                        "the latest missed tick is made up first",
+                        "the latest missed tick is caught up first",
                         LOST,
                         Mutant.of(Timetable.class, "isMissed && latest.size() > catchUp ? 1 : 0", "latest.size() - 1")),
                 new Mutation(
-                        "catchUp makes up one tick more",
-                        "more ticks are made up than catchUp allows",
+                        "catchUp runs one tick too many",
+                        "more ticks are caught up than catchUp allows",
                         Mutant.of(Timetable.class, "latest(catchUp + 1,", "latest(catchUp + 2,")),
                 new Mutation(
-                        "ticks stay missed by a wall clock that is ahead",
+                        "a wall clock that is ahead causes ticks to be missed",
                         MISSED,
                         Mutant.of(JobWatch.class, "timetable.missNoneAfter(now.time());", "")));
     }
@@ -184,14 +187,14 @@ final class JobMutations {
     private static Stream<Mutation> ofReports() {
         return Stream.of(
                 new Mutation(
-                        "an end is written again after a lost answer",
+                        "an end is written again after a lost response",
                         "a run is recorded twice",
                         Mutant.of(
                                 OwnRun.class,
                                 "replacesCrash ? state.awaitsEndOf(claim) : claim.isSameAs(state.running())",
                                 "claim.isSameAs(state.running()) || (replacesCrash && state.running() == null)")),
                 new Mutation(
-                        "a failure during a shutdown is no crash",
+                        "a failure during shutdown is not treated as a crash",
                         "the history has a wrong outcome",
                         Mutant.of(Firing.class, "worker.isStopped() ? Outcome.CRASHED :", "")),
                 new Mutation(

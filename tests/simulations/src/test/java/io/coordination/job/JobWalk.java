@@ -10,13 +10,18 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the shipped package {@code job} on several instances through random faults, on one thread. Then the faults end, and no tick may be left. */
+/**
+ * Runs the production {@code job} package on several simulated instances with random faults, on one thread. Once the
+ * faults end, no tick may remain unprocessed.
+ */
 final class JobWalk {
 
     /** A healthy instance claims a tick within this time. */
     private static final long PUNCTUAL = 300;
 
-    /** An instance is healthy when its last fault is so long ago. It retries a failed call within a second. */
+    /**
+     * An instance is healthy once this long has passed since its last fault. It retries a failed call within a second.
+     */
     private static final long RECOVERY = 1_200;
 
     private enum Fault {
@@ -66,7 +71,7 @@ final class JobWalk {
     private int names;
     private long requestedAt;
 
-    /** The end of the last outage, or pause of all instances. */
+    /** The end of the last outage or pause of all instances. */
     private long haltedUntil;
 
     private long allPausedUntil;
@@ -106,7 +111,7 @@ final class JobWalk {
         world.pass(Duration.ofMillis(scenario.length() + scenario.calm()));
         ticks.values().forEach(job -> job.requireAllTicksUntil(faultsEndAt));
         instances.forEach(instance ->
-                world.require(!instance.hasOpenRequest(), "a manual run does not begin", instance.machine.name));
+                world.require(!instance.hasOpenRequest(), "a manual run never starts", instance.machine.name));
         world.throwViolation();
     }
 
@@ -137,7 +142,7 @@ final class JobWalk {
         });
     }
 
-    /** A slow monotonic clock makes a timer so much later. */
+    /** Returns how much a slow monotonic clock can delay a timer. */
     private static long drift(long millis) {
         return millis / 20_000;
     }
@@ -221,7 +226,7 @@ final class JobWalk {
         }
     }
 
-    /** The checks tell manual runs apart by the times of their requests. */
+    /** The checks distinguish manual runs by their request times. */
     private void runNow(SimulatedInstance instance) {
         if (world.now() > requestedAt + 2 * TickInvariants.TOLERANCE) {
             requestedAt = world.now();
@@ -229,7 +234,10 @@ final class JobWalk {
         }
     }
 
-    /** Halts in quick succession could hit only the calls of one instance, which would then be cut off alone. */
+    /**
+     * Spaces halts apart. In quick succession, they could hit only the calls of one instance, so that only this
+     * instance would be cut off.
+     */
     private void halt(long until, Runnable fault) {
         if (world.now() > haltedUntil + lease) {
             haltedUntil = until;

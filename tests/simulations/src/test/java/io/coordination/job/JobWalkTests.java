@@ -24,7 +24,10 @@ class JobWalkTests {
     private static final int SEEDS = Integer.getInteger("walk.seeds", 48);
     private static final int YEARS = Integer.getInteger("walk.years", 1);
 
-    /** Reading all jobs every five minutes would take minutes for each year. Here an instance does so once a day, unless {@code -Dwalk.refresh=true}. */
+    /**
+     * Reading all jobs every five minutes would take minutes per simulated year, so instances read them once a day
+     * unless {@code -Dwalk.refresh=true} is set.
+     */
     private static final Mutant RARE_REFRESH = Boolean.getBoolean("walk.refresh")
             ? Mutant.NONE
             : Mutant.of(JobWorker.class, "now.nanos() + REFRESH", "now.nanos() + 288 * REFRESH");
@@ -35,7 +38,7 @@ class JobWalkTests {
 
         assertThat(counts).doesNotContainKey("ticks that have used up their retries");
         assertOccurred(counts, 10_000, Stream.of("runs"));
-        assertOccurred(counts, 20, Stream.of("KILL_OF_ALL", "OUTAGE", "CLOCK_STEP", "repeats", "ticks made up"));
+        assertOccurred(counts, 20, Stream.of("KILL_OF_ALL", "OUTAGE", "CLOCK_STEP", "repeats", "caught-up ticks"));
         assertOccurred(counts, 1, Stream.of("overdue jobs", "jobs that keep failing"));
         assertOccurred(counts, 1, Stream.of(Traps.Point.values()).map(point -> "KILL " + point));
     }
@@ -44,21 +47,21 @@ class JobWalkTests {
     void eachTickOfASecondRunsOnceUnderManyFaults() {
         Map<String, Integer> counts = walk(Scenario::dense, SEEDS);
 
-        assertOccurred(counts, 50 * SEEDS, Stream.of("runs", "punctual ticks"));
+        assertOccurred(counts, 50 * SEEDS, Stream.of("runs", "on-time ticks"));
         assertOccurred(
                 counts,
                 SEEDS,
                 Stream.of(
                         "crashes",
                         "repeats",
-                        "ticks made up",
+                        "caught-up ticks",
                         "late writes",
-                        "lost answers",
+                        "lost responses",
                         "lost releases",
                         "busy locks",
                         "calls that wait for a thread",
                         "overlapping calls of one instance"));
-        assertOccurred(counts, SEEDS / 3, Stream.of("wrong suspicions", "manual runs", "STOP", "DECLINING"));
+        assertOccurred(counts, SEEDS / 3, Stream.of("false suspicions", "manual runs", "STOP", "DECLINING"));
     }
 
     private static Map<String, Integer> walk(LongFunction<Scenario> scenarios, int seeds) {

@@ -3,7 +3,7 @@ package io.coordination.job;
 import io.coordination.job.Ending.NotRun;
 import org.jspecify.annotations.Nullable;
 
-/** A model of the lock of a job. If its holder can neither renew nor release it, it stays until the end of its lease. */
+/** A model of a job's lock. If its holder can neither renew nor release it, it stays held until its lease expires. */
 final class LingeringLock {
 
     private final World world;
@@ -19,7 +19,7 @@ final class LingeringLock {
         this.lease = lease;
     }
 
-    /** Returns null if the attempt has got the lock. */
+    /** Returns null if the attempt acquired the lock. */
     @Nullable
     NotRun acquire(Attempt attempt) {
         if (!store.isReachable(attempt.machine)) {

@@ -4,7 +4,7 @@ import io.coordination.time.Moment;
 import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
 
-/** The clocks and threads of one process, and the faults that it suffers. */
+/** The clocks and threads of one process, and the faults injected into it. */
 final class Machine implements TimeSource, Scheduler {
 
     private static final long LARGEST_SKEW = 10 * 60_000;
@@ -16,7 +16,7 @@ final class Machine implements TimeSource, Scheduler {
     /** The end of its last fault of any kind. */
     long troubledUntil;
 
-    /** The end of the last fault that kept this process, but not all others, from the store. */
+    /** The end of the last fault that cut off this process, but not all other processes, from the store. */
     long silencedUntil;
 
     long pausedUntil;
@@ -27,7 +27,9 @@ final class Machine implements TimeSource, Scheduler {
     private final World world;
     private final long origin;
 
-    /** The monotonic clock gains or loses one nanosecond in so many: 1 to 50 parts in a million. */
+    /**
+     * The monotonic clock gains or loses one nanosecond per this many nanoseconds, which is 1 to 50 parts per million.
+     */
     private final long drift;
 
     private long skew;
@@ -82,7 +84,7 @@ final class Machine implements TimeSource, Scheduler {
         readings = nanos == lastReading ? readings + 1 : 0;
         lastReading = nanos;
         if (readings > MOST_READINGS_AT_ONCE) {
-            // Only an exception ends a loop in which no time passes
+            // Only an exception can end a loop in which no time passes
             world.require(false, "an instance spins", name);
             throw new IllegalStateException(name + " spins.");
         }
@@ -103,7 +105,7 @@ final class Machine implements TimeSource, Scheduler {
         long elapsed = nanos - origin;
         world.atNanos(elapsed - elapsed / (drift + 1) + 2, () -> run(task));
         return () -> {
-            throw new UnsupportedOperationException("A timer of jobs must not be cancelled.");
+            throw new UnsupportedOperationException("Job timers must not be canceled.");
         };
     }
 

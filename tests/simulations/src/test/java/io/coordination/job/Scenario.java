@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.stream.LongStream;
 
 /**
- * The jobs of a walk, and its lengths in milliseconds.
+ * The jobs of a walk and its durations in milliseconds.
  *
- * @param length faults occur for so long
- * @param calm follows the faults
- * @param run the longest usual run; one in twelve takes up to two leases
+ * @param length the duration of the phase with faults
+ * @param calm the duration of the fault-free phase that follows
+ * @param run the maximum duration of a normal run; one run in twelve takes up to two leases
  * @param faultGap the mean time between two faults
- * @param downtime the longest time without any instance
+ * @param downtime the maximum time without any instance
  */
 record Scenario(
         List<WalkJob> jobs,
@@ -38,7 +38,7 @@ record Scenario(
         return inBerlin(365 * DAY, 8 * HOUR);
     }
 
-    /** The beginning of the year, with more faults. */
+    /** The first ten days of the year, with more faults. */
     static Scenario tenDays() {
         return inBerlin(10 * DAY, HOUR);
     }
@@ -47,7 +47,7 @@ record Scenario(
     private static Scenario inBerlin(long length, long faultGap) {
         WalkJob daily = WalkJob.cron("daily", eachDayAt(2 * HOUR + 30 * MINUTE), "0 30 2 * * *");
         WalkJob hourly = WalkJob.cron("hourly", every(HOUR, 370 * DAY), "0 0 * * * *");
-        // The two have 14:00 in common, and 03:00 on the day in spring
+        // The two expressions share 14:00, and also 03:00 on the day when daylight saving time starts
         WalkJob two = WalkJob.cron("two", eachDayAt(2 * HOUR, 3 * HOUR, 14 * HOUR), "0 0 2,14 * * *", "0 0 3,14 * * *");
         WalkJob rate = WalkJob.rate(Duration.ofHours(17));
         WalkJob delay = WalkJob.delay(Duration.ofHours(19), Duration.ofMinutes(1));
@@ -64,7 +64,7 @@ record Scenario(
         return new Scenario(jobs, 5, NEW_YEAR, length, DAY, 30 * SECOND, 5 * SECOND, faultGap, 3 * DAY);
     }
 
-    /** Three of the jobs, which tick about each second, for a minute with a fault every two seconds. */
+    /** Three jobs that tick about once per second, run for a minute with a fault every two seconds. */
     static Scenario dense(long seed) {
         WalkJob second = WalkJob.cron("second", every(SECOND, 3 * MINUTE), "* * * * * *");
         WalkJob two = WalkJob.cron(
@@ -87,7 +87,10 @@ record Scenario(
         return LongStream.rangeClosed(0, length / period).map(number -> NEW_YEAR + number * period);
     }
 
-    /** A time that is skipped in spring counts at the change. A time that is repeated in autumn counts in summer time. */
+    /**
+     * A time skipped in spring maps to the moment of the change. A time repeated in autumn maps to its daylight saving
+     * time occurrence.
+     */
     private static LongStream eachDayAt(long... timesOfDay) {
         return every(DAY, 370 * DAY)
                 .flatMap(day -> LongStream.of(timesOfDay).map(time -> day + time))

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** An application around the shipped {@link JobRegistry}. It calls each {@link Firing} as the starter does. */
+/** An application built around the production {@link JobRegistry}. It calls each {@link Firing} as the starter does. */
 final class SimulatedInstance implements JobStore {
 
     private static final Hold HOLD = new Hold(Duration.ZERO, Duration.ofMinutes(10), false);
@@ -21,7 +21,7 @@ final class SimulatedInstance implements JobStore {
     final Machine machine;
     final JobRegistry registry;
 
-    /** Until then it runs no job, like an instance that is not the leader. */
+    /** Until this time, the instance runs no job, like an instance that is not the leader. */
     long declinesUntil;
 
     private final World world;
@@ -52,12 +52,12 @@ final class SimulatedInstance implements JobStore {
         }
     }
 
-    /** Whether it has had no fault since then, and no job has waited for a thread. */
+    /** Whether the instance has had no fault since the given time, and no job has waited for a thread. */
     boolean isHealthySince(long time) {
         return machine.troubledUntil < time && waitingCalls.isEmpty();
     }
 
-    // ---- the scheduler of the application
+    // ---- the application's scheduler
 
     private void schedule(Runnable call) {
         if (freeThreads > 0) {
@@ -79,18 +79,18 @@ final class SimulatedInstance implements JobStore {
         }
     }
 
-    /** Another task of the application takes a thread. */
+    /** Simulates another application task that occupies a thread. */
     void occupyThread(long millis) {
         schedule(() -> machine.after(millis, this::freeThread));
     }
 
-    // ---- a call of a job
+    // ---- job invocation
 
     private void call(String job, Firing firing) {
         if (firing.endIfTaken()) {
             freeThread();
         } else {
-            // Outer advice runs here, and the worker goes on meanwhile
+            // Outer advice runs here, while the worker continues
             machine.execute(() -> claim(job, firing));
         }
     }
@@ -142,7 +142,7 @@ final class SimulatedInstance implements JobStore {
             walk.lock(attempt.job).release(attempt);
         }
         if (hasLostItsLease && world.oneIn(3)) {
-            // The guard has refused its commit
+            // The fencing guard rejected the commit
             ended(attempt, Outcome.CRASHED);
             end(firing, new Ending.Aborted(new ArithmeticException()));
         } else if (world.oneIn(isStopping ? 2 : 6)) {
@@ -175,7 +175,7 @@ final class SimulatedInstance implements JobStore {
         return !requested.isEmpty();
     }
 
-    /** The process ends after the grace period, as soon as the outcomes of its runs are stored. */
+    /** The process exits after the grace period, as soon as the outcomes of its runs are stored. */
     void stop(long grace) {
         isStopping = true;
         machine.troubleUntil(Long.MAX_VALUE);
@@ -185,7 +185,7 @@ final class SimulatedInstance implements JobStore {
         });
     }
 
-    /** Lets a query read the store at once and without faults, so that nothing changes meanwhile. */
+    /** Lets a query read the store instantly and without faults, so that nothing changes in the meantime. */
     <T> T inspect(Supplier<T> query) {
         isInspected = true;
         T answer = query.get();
@@ -193,7 +193,7 @@ final class SimulatedInstance implements JobStore {
         return answer;
     }
 
-    // ---- the way to the store
+    // ---- store access
 
     @Override
     public Rows read(List<String> jobs) {

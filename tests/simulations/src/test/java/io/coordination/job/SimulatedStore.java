@@ -12,12 +12,13 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * The store behind a network. While a call travels, all other events go on, also those of the caller's instance. They run on top of the call's stack, so
- * of two overlapping calls the later one returns first. The order in which they take effect is free.
+ * A store behind a simulated network. While a call is in flight, all other events continue, including those of the
+ * caller's instance. They run on top of the call's stack, so the later of two overlapping calls returns first. The
+ * calls may take effect in any order.
  */
 final class SimulatedStore {
 
-    /** Without a network, for the checks. */
+    /** Direct access that bypasses the network, for the checks. */
     final JobStore rows;
 
     long awayUntil;
@@ -26,7 +27,7 @@ final class SimulatedStore {
     private final long lease;
     private final BiConsumer<Machine, Change> onWrite;
 
-    /** The callers, in the order of the stack. */
+    /** The callers, in stack order. */
     private final List<Machine> callers = new ArrayList<>();
 
     SimulatedStore(World world, long lease, BiConsumer<Machine, Change> onWrite) {
@@ -44,7 +45,7 @@ final class SimulatedStore {
         return call(caller, () -> rows.read(jobs), () -> {});
     }
 
-    /** {@code afterwards} gets each written change, before the answer leaves. */
+    /** {@code afterWrite} receives each written change before the response is sent. */
     Set<String> replace(Machine caller, List<Change> changes, Consumer<Change> afterwards) {
         return call(
                 caller,
@@ -92,7 +93,7 @@ final class SimulatedStore {
             }
             T answer = request.get();
             if (!travel(caller)) {
-                world.count("lost answers");
+                world.count("lost responses");
                 throw timeOut(caller);
             }
             return answer;
@@ -107,7 +108,7 @@ final class SimulatedStore {
         return isReachable(caller) && !(world.now() < caller.flakyUntil && world.oneIn(3));
     }
 
-    /** Only the lowest call of the stack hangs, as it delays no other one. */
+    /** Only the bottom call on the stack hangs, because it delays no other call. */
     private Unanswered timeOut(Machine caller) {
         if (callers.size() == 1 && world.oneIn(3)) {
             long timeout = world.between(0, lease / 4);
@@ -136,7 +137,7 @@ final class SimulatedStore {
         private static final long serialVersionUID = 1;
 
         Unanswered() {
-            super("The store does not answer.", null, false, false);
+            super("The store is not responding.", null, false, false);
         }
     }
 }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Counts the calls of the store for jobs that are due at the same time on 20 instances. */
+/** Counts the store calls for jobs that are due at the same time on 20 instances. */
 class StoreCallsTests {
 
     private static final int INSTANCES = 20;
@@ -64,7 +64,7 @@ class StoreCallsTests {
         assertThat(store.calls).isEqualTo(INSTANCES);
     }
 
-    /** Returns the names of the jobs. The calls of the start are not counted. */
+    /** Returns the names of the jobs. Calls made during startup are not counted. */
     private List<String> start(int count, Schedule schedule, int threads) {
         List<String> jobs =
                 IntStream.range(0, count).mapToObj(number -> "job-" + number).toList();
@@ -120,7 +120,7 @@ class StoreCallsTests {
             return !rounds.isEmpty() || !waiting.isEmpty() || !running.isEmpty();
         }
 
-        /** Each thread ends its run, or claims a job. Then the worker has one round. */
+        /** Each thread finishes its run or claims a job. The worker then runs one round. */
         void step() {
             int free = threads - running.size();
             for (Firing firing : running) {

@@ -11,10 +11,13 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Checks which ticks of one job run, when, and how often. It checks claims before they meet the lock, so that the lock hides no fault. */
+/**
+ * Checks which ticks of one job run, when, and how often. Claims are checked before the lock is acquired, so that the
+ * lock cannot hide a bug.
+ */
 final class TickInvariants {
 
-    /** An estimate of the store's clock may be wrong by the time of a call, and by the drift since then. */
+    /** An estimate of the store's clock may be off by the duration of a call plus the drift since then. */
     static final long TOLERANCE = 100;
 
     final WalkJob job;
@@ -56,8 +59,8 @@ final class TickInvariants {
         Claim running = JobText.state(job.name(), change.next()).running();
         Attempt before = stored;
         if (before != null && !before.claim.isSameAs(running)) {
-            world.require(running == null, "a claim replaces another one", before);
-            world.require(!before.hasStarted || before.recorded != null, "a run is missing in the history", before);
+            world.require(running == null, "a claim replaces another claim", before);
+            world.require(!before.hasStarted || before.recorded != null, "a run is missing from the history", before);
             history.closed();
             occupiedUntil = world.now();
         }
@@ -95,7 +98,7 @@ final class TickInvariants {
         long tick = attempt.tick();
         long since = attempt.machine.startedAt + job.initialDelay() - TOLERANCE;
         world.require(world.now() >= since, "a tick runs within the initial delay", attempt);
-        world.require(tick >= history.earliestTick() - TOLERANCE, "a tick follows the last one too soon", attempt);
+        world.require(tick >= history.earliestTick() - TOLERANCE, "a tick follows the previous tick too soon", attempt);
         if (job.expected() instanceof ExpectedTicks.Listed listed) {
             world.require(listed.times().contains(tick), "a tick is not in the schedule", attempt);
             world.require(job.catchUp() > 0 || tick >= since, "a missed tick runs without catchUp", attempt);
@@ -104,10 +107,10 @@ final class TickInvariants {
         world.require(
                 job.schedules().size() > 1
                         || job.expected().between(tick, attempt.claimedAt()).size() <= job.catchUp(),
-                "more ticks are made up than catchUp allows",
+                "more ticks are caught up than catchUp allows",
                 attempt);
         if (attempt.claim.tick().cause() == JobTick.Cause.CATCH_UP) {
-            world.count("ticks made up");
+            world.count("caught-up ticks");
         }
     }
 
@@ -127,14 +130,14 @@ final class TickInvariants {
                     world.now() - writtenAt >= lease - TOLERANCE, "a crash is recorded within the lease", attempt);
             world.require(
                     !attempt.isAnswered || attempt.machine.silencedUntil >= writtenAt,
-                    "a healthy instance is taken for crashed",
+                    "a healthy instance is considered crashed",
                     attempt);
-            world.count(attempt.machine.isDead ? "crashes" : "wrong suspicions");
+            world.count(attempt.machine.isDead ? "crashes" : "false suspicions");
             history.suspected(attempt, run);
         }
     }
 
-    /** {@link Firing#begin} has returned this tick. Returns null after a violation. */
+    /** Called when {@link Firing#begin} has returned this tick. Returns null after a violation. */
     @Nullable
     Attempt answered(Machine machine, JobTick tick) {
         Attempt attempt = lastClaims.remove(machine);
@@ -161,7 +164,7 @@ final class TickInvariants {
         world.count(!earlier.isEmpty() ? "repeats" : attempt.isManual() ? "manual runs" : "runs");
     }
 
-    /** Each crash was checked when it was recorded. */
+    /** Whether a crash explains the two attempts. Each crash was already checked when it was recorded. */
     private static boolean isExcused(Attempt one, Attempt other) {
         return one.wasTakenForCrashed || other.wasTakenForCrashed;
     }
@@ -180,17 +183,20 @@ final class TickInvariants {
         return stored != null;
     }
 
-    /** This instance and the store have been there since this time, at which a tick was due. */
+    /**
+     * Requires a claim, given that this instance and the store have been available since a tick was due at the given
+     * time.
+     */
     void requireAClaimSince(long time, Machine healthy) {
         forgetEndedRuns();
-        world.count("punctual ticks");
+        world.count("on-time ticks");
         world.require(
                 stored != null || occupiedUntil >= time - TOLERANCE,
-                "a tick is missed although an instance and the store are there",
+                "a tick is missed although an instance and the store are available",
                 job.name() + " on " + healthy.name);
     }
 
-    /** The faults have ended long ago, at {@code time}. */
+    /** Called long after the faults ended at {@code time}. */
     void requireAllTicksUntil(long time) {
         world.require(stored == null || stored.claimedAt() > time, "a claim stays in the store", job.name());
         if (!job.hasBothChoices()) {
@@ -212,7 +218,7 @@ final class TickInvariants {
                                         .filter(each -> each.wasTakenForCrashed)
                                         .count()
                                 > job.retries(),
-                        "a tick is lost although both choices are on",
+                        "a tick is lost although retries and catch-up are enabled",
                         job.name() + " " + Instant.ofEpochMilli(tick) + " " + attempts);
             }
         }

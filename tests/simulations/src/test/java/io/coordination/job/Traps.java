@@ -4,12 +4,12 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Faults that wait until an instance reaches a point of a job. */
+/** Faults that are triggered when an instance reaches a given point in a job. */
 final class Traps {
 
     enum Point {
         BEFORE_THE_CLAIM,
-        /** The store has written the claim, and has not answered yet. */
+        /** The store has written the claim but has not responded yet. */
         AFTER_THE_CLAIM,
         BEFORE_THE_LOCK,
         IN_THE_RUN,

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** A job as an application declares it, with the ticks that it expects. */
+/** A job as an application declares it, with its expected ticks. */
 record WalkJob(
         String name, List<Schedule> schedules, ExpectedTicks expected, long initialDelay, int retries, int catchUp) {
 
@@ -25,7 +25,10 @@ record WalkJob(
         return new WalkJob(name, schedules, ExpectedTicks.Listed.of(times), 0, 0, 0);
     }
 
-    /** Saves a third of the time of a year. A result holds for all arguments between the one that was asked and itself. */
+    /**
+     * Caching saves a third of the run time of a simulated year. A result is valid for all arguments between the
+     * queried time and the result itself.
+     */
     private static Schedule.Cron cached(Schedule.Cron cron) {
         NavigableMap<Instant, Instant> earliestArguments = new TreeMap<>();
         return new Schedule.Cron(cron.expression(), after -> {
@@ -64,7 +67,7 @@ record WalkJob(
                 ticks);
     }
 
-    /** No outage of a walk is longer than this catchUp. */
+    /** Uses the maximum catchUp, which covers the longest outage of any walk. */
     WalkJob withBothChoices(int retriesAfterCrash) {
         return with(retriesAfterCrash, JobSettings.MAXIMUM_CATCH_UP);
     }

@@ -9,7 +9,7 @@ import java.util.Random;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The time, the random numbers and the findings of one walk. Times are milliseconds since 1970, by the clock of the store. */
+/** The clock, random numbers and findings of one walk. Times are epoch milliseconds on the store's clock. */
 final class World {
 
     final Random random;
@@ -19,11 +19,11 @@ final class World {
     private final Map<String, Integer> counts;
     private final @Nullable StringBuilder trace;
 
-    /** It is kept and not thrown, because the shipped code catches whatever a call of the store throws. */
+    /** Stored instead of thrown, because the production code catches any exception from a store call. */
     private @Nullable AssertionError violation;
 
     World(long seed, long origin, Map<String, Integer> counts, @Nullable StringBuilder trace) {
-        // The first numbers of neighbouring seeds are alike
+        // Scramble the seed, because adjacent seeds produce similar first numbers
         this.random = new Random(seed * 0x9E3779B97F4A7C15L);
         this.origin = origin;
         this.counts = counts;
@@ -58,7 +58,9 @@ final class World {
         });
     }
 
-    /** Runs other events meanwhile. An event may call this too, and then stands for a blocked thread. */
+    /**
+     * Advances time and runs other events in the meantime. An event may also call this, to simulate a blocked thread.
+     */
     void pass(Duration duration) {
         time.advance(duration);
     }
