@@ -21,8 +21,9 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
 /**
- * Threads of several instances take random locks and permits, and some give up their waits. The shipped detectors talk over faulty links. The walk
- * knows all holders, and checks each victim. Then faults stop: all threads must end, and the detectors must fall silent.
+ * A random walk in which threads of several instances acquire random locks and permits, and some abandon their waits.
+ * The production detectors communicate over faulty links. The walk knows all holders and checks each victim. When the
+ * faults stop, all threads must finish and the detectors must become idle.
  */
 final class DeadlockWalk {
 
@@ -50,7 +51,7 @@ final class DeadlockWalk {
         random = new SplittableRandom(seed);
         links = new SimulatedLinks(time, random.split(), random.nextInt(3) * 0.15, 0.1, 0.05);
         locks = random.nextInt(2, 7);
-        // With a short limit, more answers describe waits that have ended
+        // With a short threshold, more responses describe waits that have already ended
         longWaitMillis = random.nextBoolean() ? 1500 : 50;
         IntStream.range(0, random.nextInt(2, 5)).forEach(number -> instances.add(new Instance("node" + number)));
     }
@@ -69,14 +70,14 @@ final class DeadlockWalk {
         links.heal();
         time.advance(Duration.ofMinutes(3));
         require(holders.isEmpty(), "a deadlock was not broken");
-        require(time.scheduled() == 0, "a detector goes on without a long wait");
+        require(time.scheduled() == 0, "a detector keeps running without a long wait");
         if (!violations.isEmpty()) {
             throw new AssertionError(violations.get(0));
         }
         return this;
     }
 
-    /** Does not throw, as a detector would only log that. */
+    /** Records the violation instead of throwing, because a detector would only log the exception. */
     private void require(boolean holds, String violation) {
         if (!holds) {
             violations.add(violation + "\nseed " + seed + ", at " + time.nanos() / 1_000_000 + " ms");
@@ -87,7 +88,10 @@ final class DeadlockWalk {
         time.at(time.nanos() + millis * 1_000_000, event);
     }
 
-    /** The threads that a thread waits for, also through others, if all of them are blocked and it is one of them; else none. */
+    /**
+     * Returns the threads that the caller waits for, directly or indirectly, if all of them are blocked and the caller
+     * is among them. Otherwise, returns an empty set.
+     */
     private Set<Caller> deadlockOf(Caller caller) {
         List<Caller> reached = new ArrayList<>(List.of(caller));
         Set<Caller> blockers = new LinkedHashSet<>();
@@ -159,10 +163,10 @@ final class DeadlockWalk {
         Wait wait;
         boolean isWaitLong;
 
-        /** Whether its present wait was ever in a deadlock. */
+        /** Whether the current wait was ever part of a deadlock. */
         boolean wasDeadlocked;
 
-        /** Whether its last deadlock had another victim. */
+        /** Whether the caller's last deadlock was broken by another victim. */
         boolean wasRescued;
 
         Caller(Instance instance) {
@@ -204,7 +208,7 @@ final class DeadlockWalk {
             wait = begun;
             Set<Caller> deadlock = deadlockOf(this);
             if (!deadlock.isEmpty() && deadlock.stream().allMatch(member -> member.instance == instance)) {
-                // As the lock manager does
+                // The lock manager refuses a purely local deadlock in the same way
                 giveUp();
                 return;
             }

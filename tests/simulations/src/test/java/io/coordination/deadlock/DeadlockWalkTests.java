@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** {@code -Dwalk.seeds=N} runs more walks than the default, and {@code -Dwalk.seed=N} runs one. */
+/** {@code -Dwalk.seeds=N} sets the number of walks, and {@code -Dwalk.seed=N} runs a single walk. */
 class DeadlockWalkTests {
 
     private static final int SEEDS = Integer.getInteger("walk.seeds", 200);
@@ -60,7 +60,7 @@ class DeadlockWalkTests {
                                 "Wait victim =",
                                 "Wait victim = member.wait != null ? member.wait : ")),
                 new Mutation(
-                        "only a new long wait begins a round",
+                        "only a new long wait starts a round",
                         "a deadlock was not broken",
                         Mutant.of(DeadlockDetector.class, "own.isEmpty() ? Alarm.NEVER : now + ROUND", "Alarm.NEVER")));
     }

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** All times are virtual. */
+/** Tests instance discovery in virtual time. */
 class DiscoveryTests {
     private final SimulatedCopies all = new SimulatedCopies(1);
 
@@ -75,7 +75,7 @@ class DiscoveryTests {
         Copy a = three();
         assertThat(a.members())
                 .hasSize(2)
-                .allSatisfy(member -> assertThat(member.detour()).contains("answer"));
+                .allSatisfy(member -> assertThat(member.detour()).containsAnyOf("did not respond", "has not answered"));
         all.assertAllHearAll();
         all.firewallDrops = false;
         all.pass(36_000);
@@ -105,7 +105,7 @@ class DiscoveryTests {
         all.network.breakPipes(a.host);
         all.pass(30_000);
         all.assertAllHearAll();
-        assertThat(a.discovery.problem()).contains("The store is away");
+        assertThat(a.discovery.problem()).contains("The store is unavailable");
         all.start("d");
         all.storeIsAway = false;
         all.pass(5_000);
@@ -148,7 +148,7 @@ class DiscoveryTests {
         Copy first = three();
         Copy second = all.start("a");
         all.pass(8_000);
-        assertThat(second.discovery.problem()).contains("a/1 runs with the same node id");
+        assertThat(second.discovery.problem()).contains("a/1 is running with the same node id");
         assertThat(first.discovery.problem()).isNull();
         assertThat(present(second)).isEmpty();
         first.stop();

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.platform.commons.support.ReflectionSupport;
 
-/** Each rule of the threat model, weakened. */
+/** Weakens each rule of the threat model, and verifies that a test detects it. */
 @Tag("mutations")
 class LinkSecurityMutationTests {
 
@@ -42,7 +42,7 @@ class LinkSecurityMutationTests {
                         Mutant.of(type("channel.TlsCipher"), "&& !hasHeardInside", ""),
                         tests -> tests.aForgedFrameOnlyBreaksTheLink(new Frame.Refused("gone"))),
                 mutation(
-                        "a dead copy",
+                        "a dead instance",
                         Mutant.of(type("channel.Link"), "lastCounted = now.nanos(); }", "lastHeard = $0"),
                         LinkSecurityTests::forgedFramesDoNotKeepADeadCopyAlive),
                 mutation(
@@ -50,11 +50,11 @@ class LinkSecurityMutationTests {
                         Mutant.of(type("channel.Handshake"), "theirs.fields().containsKey(Greeting.TLS)", "false"),
                         LinkSecurityTests::twoNewCopiesRefuseTheLegacyCipherEvenIfTheirRegistrationsAskForIt),
                 mutation(
-                        "copies with another secret",
+                        "instances with another secret",
                         Mutant.of(Contacts.class, "security.secret()", "null"),
                         tests -> tests.aCopyWithASecretLinksOnlyWithCopiesThatKnowIt(null, true, false)),
                 mutation(
-                        "a copy of release 0.2",
+                        "an instance of release 0.2",
                         Mutant.of(type("channel.Handshake"), "&& !isCertified", "&& false"),
                         tests -> tests.aCopyOfRelease02LinksOnlyIfTheOperatorAllowsIt(false, true, null, "")));
     }

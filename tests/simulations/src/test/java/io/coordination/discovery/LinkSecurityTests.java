@@ -40,14 +40,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The rules of the threat model, between copies in virtual time. */
+/** Verifies the rules of the threat model between instances in virtual time. */
 class LinkSecurityTests {
     private static final String SECRET = "only the copies know this";
     private static final Destination NEWS = new Destination("news");
 
     private final SimulatedCopies all = new SimulatedCopies(1);
 
-    /** The last packet for the first copy. */
+    /** The last packet sent to the first instance. */
     private String[] last = {};
 
     @Test
@@ -104,7 +104,7 @@ class LinkSecurityTests {
         all.assertAllHearAll();
     }
 
-    /** Changes the bytes of a packet, which are given as ISO 8859-1. */
+    /** Modifies the bytes of a packet, which are passed as an ISO 8859-1 string. */
     private static String withBytes(String packet, UnaryOperator<String> change) {
         int data = packet.lastIndexOf(' ') + 1;
         String bytes = new String(Base64.getDecoder().decode(packet.substring(data)), StandardCharsets.ISO_8859_1);
@@ -138,7 +138,7 @@ class LinkSecurityTests {
                 .extracting(change -> change.now().state())
                 .as("a forged frame")
                 .containsExactly(MemberState.SUSPECTED, MemberState.UP);
-        assertThat(changes.get(0).now().problem()).contains("changed or added on its way");
+        assertThat(changes.get(0).now().problem()).contains("changed or added in transit");
         assertThat(a.heard).isEmpty();
         all.assertAllHearAll();
     }
@@ -154,7 +154,7 @@ class LinkSecurityTests {
             all.pass(1_000);
         }
 
-        assertThat(linked(a)).as("a dead copy").isEmpty();
+        assertThat(linked(a)).as("a dead instance").isEmpty();
     }
 
     @ParameterizedTest
@@ -236,7 +236,7 @@ class LinkSecurityTests {
 
         all.pass(5_000);
 
-        assertThat(linked(guarded)).as("copies with another secret").hasSize(links ? 2 : 0);
+        assertThat(linked(guarded)).as("instances with another secret").hasSize(links ? 2 : 0);
         assertThat(guarded.members())
                 .hasSize(2)
                 .allMatch(member -> links || member.problem().contains("secret"));
@@ -248,7 +248,7 @@ class LinkSecurityTests {
         "false, false, false, legacy-cipher=false",
         "true, false, , ignores coordination.peers.secret",
         "true, false, true, ",
-        "false, true, , shows its certificate only",
+        "false, true, , presents its certificate only",
         "false, true, true, "
     })
     void aCopyOfRelease02LinksOnlyIfTheOperatorAllowsIt(
@@ -273,7 +273,7 @@ class LinkSecurityTests {
         channel.send("a", Lane.DATA, NEWS, Body.of(new byte[1]));
         all.pass(100);
 
-        assertThat(a.heard).as("a copy of release 0.2").hasSize(problem == null ? 1 : 0);
+        assertThat(a.heard).as("an instance of release 0.2").hasSize(problem == null ? 1 : 0);
         assertThat(a.members())
                 .singleElement()
                 .matches(member -> problem == null || member.problem().contains(problem));
@@ -330,7 +330,7 @@ class LinkSecurityTests {
         return a;
     }
 
-    /** As the next packet of the pipe, which a reader of the store can find out. */
+    /** Injects a frame as the pipe's next packet, whose number anyone who can read the store can determine. */
     private void inject(Copy to, Frame frame) {
         last[2] = Long.toString(Long.parseLong(last[2]) + 1);
         String data = Base64.getEncoder().encodeToString(FrameBytes.write(List.of(frame)));

@@ -9,12 +9,15 @@ import java.security.Provider;
 import java.security.Security;
 import org.junit.jupiter.api.Test;
 
-/** Runtimes that lack some curves. The JDK remembers which ones there are, so each test needs a process. */
+/**
+ * Tests runtimes that lack some elliptic curves. The JDK caches the available curves, so each test needs its own
+ * process.
+ */
 class RestrictedRuntimeTests {
 
     @Test
     void copiesLinkWithoutX25519AsInFipsMode() throws IOException {
-        assertThat(outputWithout("X25519|X448|XDH")).contains("All hear all.");
+        assertThat(outputWithout("X25519|X448|XDH")).contains("All messages were delivered.");
     }
 
     @Test
@@ -39,7 +42,7 @@ class RestrictedRuntimeTests {
     public static void main(String[] missing) {
         Provider all = Security.getProvider("SunEC");
         Security.removeProvider(all.getName());
-        // Under the same name, as the JDK's keys look their provider up by it
+        // Keep the same name, because the JDK's keys look up their provider by name
         Security.addProvider(new Provider(all.getName(), "1", "fewer curves") {
             @Override
             public Provider.Service getService(String type, String algorithm) {
@@ -51,6 +54,6 @@ class RestrictedRuntimeTests {
         copies.start("b");
         copies.pass(2_000);
         copies.assertAllHearAll();
-        System.out.println("All hear all.");
+        System.out.println("All messages were delivered.");
     }
 }

@@ -31,11 +31,14 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
-/** Copies of an application in virtual time, with the shipped discovery, links and messages, and a store that may be slow or away. */
+/**
+ * Instances of an application in virtual time, with the production discovery, links and messaging, and a store that may
+ * be slow or unavailable.
+ */
 final class SimulatedCopies {
     final VirtualTime time = new VirtualTime();
 
-    /** Without a limit of bandwidth: signatures vary in length, which must not change the run of a seed. */
+    /** Bandwidth is unlimited, because signatures vary in length and that must not change the run for a seed. */
     final InMemoryNetwork network = new InMemoryNetwork(time, time, Duration.ofMillis(1), Long.MAX_VALUE);
 
     final Map<String, Entry> rows = new HashMap<>();
@@ -48,16 +51,16 @@ final class SimulatedCopies {
     int slowestMillis = 2;
     long statements;
 
-    /** For the copies that start from now on. */
+    /** The security settings for instances that are started later. */
     LinkSecurity security = LinkSecurity.DEFAULT;
 
-    /** Changes a packet in the store, or loses it by returning null. */
+    /** Modifies a packet in the store, or drops it by returning null. */
     UnaryOperator<String> carrier = text -> text;
 
-    /** Changes the details of a registration in the store. */
+    /** Modifies the details of a registration in the store. */
     UnaryOperator<String> registrar = details -> details;
 
-    /** Answers direct dials in place of the network; null for none. */
+    /** Handles direct dials instead of the network, or null to use the network. */
     Consumer<Pipe.Listener> intercept;
 
     private final Map<String, Copy> mailboxes = new HashMap<>();
@@ -82,7 +85,7 @@ final class SimulatedCopies {
         time.advance(Duration.ofMillis(millis));
     }
 
-    /** Each copy publishes, and all hear it within a second. */
+    /** Publishes from each instance, and asserts that all instances receive every message within a second. */
     void assertAllHearAll() {
         List<String> said = running.stream().map(Copy::say).toList();
         pass(1_000);
@@ -97,7 +100,7 @@ final class SimulatedCopies {
     private void statement() {
         statements++;
         if (storeIsAway) {
-            throw new IllegalStateException("The store is away.");
+            throw new IllegalStateException("The store is unavailable.");
         }
     }
 
@@ -111,7 +114,7 @@ final class SimulatedCopies {
         private final List<Runnable> missed = new ArrayList<>();
         private Consumer<String> receiver;
         private boolean isFrozen;
-        private int said;
+        private int publishCount;
 
         Copy(String node, Duration clockAhead) {
             self = new ProcessId(node, mailboxes.size() + 1);
@@ -158,7 +161,7 @@ final class SimulatedCopies {
         }
 
         String say() {
-            String text = "confidential " + self + " " + ++said;
+            String text = "confidential " + self + " " + ++publishCount;
             messages.tryPublish("talk", text);
             return text;
         }
@@ -187,7 +190,7 @@ final class SimulatedCopies {
             if (isFrozen) {
                 isFrozen = false;
                 network.plugIn(host);
-                // The network has dropped frames, which TCP does only by breaking
+                // The network has dropped frames, which with TCP means a broken connection
                 network.breakPipes(host);
                 missed.forEach(Runnable::run);
                 missed.clear();
@@ -267,7 +270,7 @@ final class SimulatedCopies {
         }
     }
 
-    /** The first of its two addresses never answers. */
+    /** A transport with two addresses, the first of which never responds. */
     private final class Sockets implements DirectTransport {
         private static final URI SILENT = InMemoryNetwork.address("silent");
         private final String host;

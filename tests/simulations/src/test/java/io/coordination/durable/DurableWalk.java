@@ -26,9 +26,10 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /**
- * Instances come under new names, stop, are killed and are paused, while messages are published. Polls fail before or after their
- * commit, and listeners fail. Each instance has a listener that runs once, or one that runs on each, or both. Then the faults end, but
- * one key fails until all others are done.
+ * A random walk in which instances start with new node ids, stop, are killed and are paused while messages are
+ * published. Polls fail before or after their commit, and listeners fail. Each instance has a once-per-application
+ * listener, a per-instance listener, or both. The faults then end, except that one key keeps failing until all other
+ * keys are done.
  */
 final class DurableWalk {
 
@@ -55,7 +56,7 @@ final class DurableWalk {
             new PriorityQueue<>(Comparator.comparingLong(Event::at).thenComparingLong(Event::order));
     private final List<Instance> instances = new ArrayList<>();
 
-    /** The positions that are not shipped yet, by key. */
+    /** The positions that have not been shipped yet, by key. */
     private final Map<String, Deque<Long>> unshipped = new TreeMap<>();
 
     private final Set<Long> unmailed = new TreeSet<>();
@@ -72,7 +73,7 @@ final class DurableWalk {
     }
 
     DurableWalk run() {
-        // The first listeners get the messages from before their registration
+        // The first listeners receive the messages that were published before they registered
         publish();
         start(List.of(ONCE, EACH));
         IntStream.range(0, 40).forEach(each -> at(random.nextLong(FAULTS_END), this::publish));
@@ -84,7 +85,7 @@ final class DurableWalk {
                 () -> unshipped.entrySet().stream()
                         .allMatch(
                                 key -> key.getValue().isEmpty() || key.getKey().equals(POISONED)),
-                "a failing key has held up others");
+                "a failing key has blocked other keys");
         isPoisoned = false;
         runUntil(
                 now + 120 * SECOND,
@@ -108,7 +109,7 @@ final class DurableWalk {
     }
 
     private void at(long time, Runnable action) {
-        check(++order < 200_000, "the instances poll without end");
+        check(++order < 200_000, "the instances poll endlessly");
         events.add(new Event(Math.max(time, now), order, action));
     }
 
@@ -178,7 +179,7 @@ final class DurableWalk {
             this.dispatcher = new Dispatcher(node, OPTIONS);
         }
 
-        /** Runs an action as a step of this instance, unless it has ended by then. */
+        /** Runs an action as a step of this instance, unless the instance has terminated by then. */
         void after(long delay, Runnable action) {
             at(now + delay, () -> {
                 if (now < resumesAt) {
@@ -289,7 +290,7 @@ final class DurableWalk {
                     "a message began without a lease");
             check(
                     tables.now >= pausedUntil.getOrDefault(position, 0L),
-                    "a message came again before its pause had ended");
+                    "a message was redelivered before its backoff had ended");
             after(
                     isFault(12) ? random.nextLong(14 * SECOND) : random.nextLong(40 * MILLI),
                     () -> dispatcher.ended(call, end(call), now));
@@ -306,8 +307,8 @@ final class DurableWalk {
             }
             Deque<Long> ofKey = unshipped.get(call.key());
             check(ofKey.contains(position), "a message was handled twice");
-            check(ofKey.remove() == position, "a message overtook one of its key");
-            // The answer to the commit may be lost
+            check(ofKey.remove() == position, "a message overtook an earlier message with the same key");
+            // The response to the commit may be lost
             return isFault(30) ? Outcome.FAILED : Outcome.DONE;
         }
     }

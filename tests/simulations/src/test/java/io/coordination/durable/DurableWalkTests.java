@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** {@code -Dwalk.seeds=N} runs more walks than the default, and {@code -Dwalk.seed=N} runs one. */
+/** {@code -Dwalk.seeds=N} sets the number of walks, and {@code -Dwalk.seed=N} runs a single walk. */
 class DurableWalkTests {
 
     private static final int SEEDS = Integer.getInteger("walk.seeds", 150);
@@ -30,8 +30,8 @@ class DurableWalkTests {
         }
 
         assertThat(counts[0]).as("kills").isGreaterThan(SEEDS);
-        assertThat(counts[1]).as("takeovers of keys").isGreaterThan(SEEDS);
-        assertThat(counts[2]).as("messages that two instances ran").isGreaterThan(SEEDS / 10);
+        assertThat(counts[1]).as("key takeovers").isGreaterThan(SEEDS);
+        assertThat(counts[2]).as("messages that ran on two instances").isGreaterThan(SEEDS / 10);
     }
 
     @ParameterizedTest(name = "{0}")
@@ -41,21 +41,21 @@ class DurableWalkTests {
     }
 
     static Stream<Mutation> mutations() {
-        String overtook = "a message overtook one of its key";
+        String overtook = "a message overtook an earlier message with the same key";
         String deleted = "an unhandled message was deleted";
         String withoutLease = "a message began without a lease";
         String taken = "a lease was taken from its owner";
         return Stream.of(
                 new Mutation(
-                        "a key goes on after a failure",
+                        "a key continues after a failure",
                         overtook,
                         Mutant.of(Dispatcher.class, "outcome == Outcome.DONE && !held", "!held")),
                 new Mutation(
-                        "a lease counts from its answer",
+                        "a lease is measured from the response",
                         withoutLease,
                         Mutant.of(Dispatcher.class, "Math.min(now + TURN, polledAt + LEASE - MARGIN)", "now + TURN")),
                 new Mutation(
-                        "a claimed key is kept without end",
+                        "a claimed key is kept indefinitely",
                         withoutLease,
                         Mutant.of(Dispatcher.class, "isStopped || now >= held.beginBy", "isStopped")
                                 .and(Dispatcher.class, "held -> held.beginBy", "held -> Alarm.NEVER")),
@@ -64,17 +64,17 @@ class DurableWalkTests {
                         taken,
                         Mutant.of(KeyAssignment.class, "found.earliest().size() <= poll.wanted();", "true;")),
                 new Mutation(
-                        "a former owner gives a key back",
+                        "a former owner releases a key",
                         taken,
                         Mutant.of(
                                 KeyAssignment.class, "row != null && row.owner().equals(poll.owner())", "row != null")),
                 new Mutation(
-                        "a failure has no pause",
-                        "a message came again before its pause had ended",
+                        "a failure has no backoff",
+                        "a message was redelivered before its backoff had ended",
                         Mutant.of(KeyAssignment.class, "now + micros(release.pause())", "now")),
                 new Mutation(
-                        "sorting leaves the cursor",
-                        "a message was handled twice|the instances poll without end",
+                        "grouping by key does not advance the cursor",
+                        "a message was handled twice|the instances poll endlessly",
                         Mutant.of(KeyAssignment.class, "transaction.write(cursor,", "transaction.write(0,")),
                 new Mutation(
                         "a key with deliveries is deleted",
@@ -84,30 +84,30 @@ class DurableWalkTests {
                                 "if (row.first() == 0) {",
                                 "if (row.first() == 0 || due.size() > poll.wanted()) {")),
                 new Mutation(
-                        "a sorted message counts as handled",
+                        "a message that was only assigned to a key counts as handled",
                         deleted,
                         Mutant.of(TopicProgress.class, "pendingOf(listener.listener()).first() - 1", "Long.MAX_VALUE")),
                 new Mutation(
-                        "only running listeners keep messages",
+                        "messages are retained only for running listeners",
                         deleted,
                         Mutant.of(
                                 Retention.class,
                                 "if (cursor.isListener()) {",
                                 "if (cursor.isListener() && !progress.running(cursor.listener()).isEmpty()) {")),
                 new Mutation(
-                        "a slow instance keeps no messages",
+                        "messages are not retained for a slow instance",
                         "a running instance has missed a message",
                         Mutant.of(
                                 Retention.class,
                                 "} else if (cursor.kind() == Kind.READER) {",
                                 "} else if (handled < 0) {")),
                 new Mutation(
-                        "a new instance begins at the head",
+                        "a new instance starts at the head",
                         deleted,
                         Mutant.of(
                                 Retention.class, ".orElse(progress.handledBy(listener))", ".orElse(progress.head())")),
                 new Mutation(
-                        "the first listeners begin at the head",
+                        "the first listeners start at the head",
                         deleted + "|" + overtook,
                         Mutant.of(
                                 Retention.class,

@@ -17,7 +17,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The tables of one topic, with one listener that runs once. Each call is atomic, as a transaction under its lock is. */
+/**
+ * The tables of one topic with one once-per-application listener. Each call is atomic, like a transaction under the
+ * listener's lock.
+ */
 final class SimulatedTables implements KeyTransaction {
 
     static final String TOPIC = "sales";
@@ -27,7 +30,7 @@ final class SimulatedTables implements KeyTransaction {
     final NavigableMap<Long, String> deliveries = new TreeMap<>();
     final Map<String, KeyRow> keys = new TreeMap<>();
 
-    /** Microseconds. */
+    /** The current time, in microseconds. */
     long now;
 
     long head;
@@ -63,7 +66,7 @@ final class SimulatedTables implements KeyTransaction {
         changes.delete().forEach(cursor -> cursors.remove(id(cursor.listener(), cursor.node())));
     }
 
-    /** Returns whether the instance is still known. */
+    /** Returns whether the instance is still registered. */
     boolean heartbeat(String listener, String node) {
         return cursors.computeIfPresent(
                         id(listener, node),

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** One instance that leads, whose listeners and work do not do what they should, in time that passes when the test says so. */
+/** Tests a single leader whose listeners and work misbehave, in virtual time. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class CoordinatorTests {
 
@@ -47,7 +47,7 @@ class CoordinatorTests {
             .observer(new ElectionObserver() {
                 @Override
                 public void notStopped(String group, Leader leader, int bodies, int listeners) {
-                    log.add(bodies + " bodies and " + listeners + " listeners go on");
+                    log.add(bodies + " bodies and " + listeners + " listeners still running");
                 }
             })
             .build();
@@ -110,7 +110,7 @@ class CoordinatorTests {
         try {
             leave.await();
         } catch (InterruptedException e) {
-            throw new AssertionError("It is interrupted once.", e);
+            throw new AssertionError("Expected only one interrupt.", e);
         }
     }
 
@@ -135,7 +135,7 @@ class CoordinatorTests {
 
         down.get();
         assertThat(leadership.lease().remaining()).isZero();
-        assertThat(log).containsExactly("0 bodies and 1 listeners go on");
+        assertThat(log).containsExactly("0 bodies and 1 listeners still running");
     }
 
     @Test
@@ -274,13 +274,13 @@ class CoordinatorTests {
         assertThatThrownBy(() -> coordinator.handOver(GROUP, "other")).isInstanceOf(NotLeaderException.class);
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> coordinator.isLeader("expirry"))
-                .withMessageContaining("no group \"expirry\", but to [expiry]");
+                .withMessageContaining("group named \"expirry\"; its groups are [expiry]");
         lead();
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> coordinator.handOver(GROUP, "other"))
                 .withMessageContaining("\"other\" cannot take over \"expiry\": it is not linked");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> GroupSettings.defaults().withPriority(1_001))
-                .withMessage("priority is from -1000 to 1000, but was 1001.");
+                .withMessage("priority must be from -1000 to 1000, but was 1001.");
     }
 }

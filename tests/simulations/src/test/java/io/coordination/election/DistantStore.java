@@ -12,7 +12,7 @@ import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/** How one process reaches the store that arbitrates for all: after a while, and not at all at times. */
+/** One process's connection to the shared store, with latency and occasional outages. */
 final class DistantStore implements LeaseStore {
 
     private static final long MILLIS = 1_000_000;
@@ -59,7 +59,7 @@ final class DistantStore implements LeaseStore {
         after(() -> question.accept(answer -> after(() -> own.execute(() -> once.accept(answer)))));
     }
 
-    /** On the network, which goes on while processes are paused. */
+    /** Delays an action on the network, which keeps running while processes are paused. */
     private void after(Runnable action) {
         if (!isCut.getAsBoolean()) {
             time.at(time.now().nanos() + (long) (MILLIS * (0.2 + 3 * random.nextDouble())), action);
@@ -67,6 +67,6 @@ final class DistantStore implements LeaseStore {
     }
 
     private static Exception timeOut() {
-        return new IllegalStateException("no answer in time");
+        return new IllegalStateException("no response in time");
     }
 }

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The walks notice each weakened rule. */
+/** Verifies that the walks detect each weakened rule. */
 class ElectionMutationTests {
 
     private static final int MOST = 200;
@@ -24,8 +24,8 @@ class ElectionMutationTests {
         return Stream.of(
                 Arguments.of(
                         new Mutation(
-                                "knowledge goes before priority",
-                                ".* has won, and not .*",
+                                "knowledge takes precedence over priority",
+                                ".* won instead of .*",
                                 Mutant.of(
                                         Ballot.class,
                                         "sort(ORDER)",
@@ -42,8 +42,8 @@ class ElectionMutationTests {
                         new Weakness("leader", Duration.ofSeconds(30))),
                 Arguments.of(
                         new Mutation(
-                                "news of an earlier leader are believed",
-                                ".* shows a leader of term .* after one of .*",
+                                "reports of an earlier leader are accepted",
+                                ".* shows a leader of term .* after term .*",
                                 Mutant.of(GroupView.class, "its < term || its == term &&", "its == term &&")),
                         Weakness.NONE),
                 Arguments.of(

@@ -13,7 +13,7 @@ import java.util.Comparator;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** One process of an {@link ElectionWalk}, and what it is told. */
+/** One process of an {@link ElectionWalk}, and the events that it observes. */
 final class ElectionProcess {
 
     final ProcessId self;
@@ -27,7 +27,7 @@ final class ElectionProcess {
     private @Nullable Leader shown;
     private long lastTerm;
 
-    /** Work goes on that was to stop, and the lease is not lost. */
+    /** Whether work that was asked to stop is still running while the lease is not lost. */
     private boolean isStopping;
 
     ElectionProcess(ProcessId self, int priority, ElectionWalk walk) {
@@ -133,7 +133,7 @@ final class ElectionProcess {
         @Override
         public void revoked(Leadership leadership) {
             if (leadership.lease().state() != LeaseState.LOST) {
-                // Work that takes a while to stop.
+                // Simulate work that takes a while to stop
                 isStopping = true;
                 walk.time.advance(Duration.ofMillis(walk.random.nextInt(30)));
                 isStopping = false;
@@ -145,7 +145,7 @@ final class ElectionProcess {
 
         @Override
         public void phase(String group, Phase before, Phase now, String why) {
-            walk.say(self + " goes from " + before + " to " + now + ", as " + why);
+            walk.say(self + " goes from " + before + " to " + now + ", because " + why);
         }
 
         @Override
@@ -157,13 +157,13 @@ final class ElectionProcess {
             long term = leader.term().value();
             if (leader.process().equals(self)) {
                 if (!isLeader()) {
-                    walk.problem(self + " says that it leads, and has no lease");
+                    walk.problem(self + " reports that it leads, but has no lease");
                 }
                 walk.elected(self, term);
             }
             walk.shown(self, leader);
             if (term < lastTerm) {
-                walk.problem(self + " shows a leader of term " + term + " after one of " + lastTerm);
+                walk.problem(self + " shows a leader of term " + term + " after term " + lastTerm);
             }
             lastTerm = term;
         }
@@ -181,7 +181,7 @@ final class ElectionProcess {
             }
         }
 
-        /** Of those who answered, whoever is first by the documented order. */
+        /** Checks that the winner is the first of the responding candidates in the documented order. */
         private void checkWinner(ElectionResult result) {
             Candidate best = result.candidates().stream()
                     .min(Comparator.<Candidate>comparingInt(each -> -each.priority())
@@ -189,7 +189,7 @@ final class ElectionProcess {
                             .thenComparing(each -> each.process().nodeId()))
                     .orElseThrow();
             if (!best.process().equals(result.winner())) {
-                walk.problem(result.winner() + " has won, and not " + best);
+                walk.problem(result.winner() + " won instead of " + best);
             }
             if (walk.isHealed()
                     && walk.running().stream()
@@ -198,7 +198,7 @@ final class ElectionProcess {
                                     && result.candidates().stream()
                                             .anyMatch(answered ->
                                                     answered.process().equals(each.self)))) {
-                walk.problem(result.winner() + " has won although one with a higher priority answered");
+                walk.problem(result.winner() + " won although a candidate with a higher priority responded");
             }
         }
     }

@@ -17,8 +17,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whole coordinators with one store and one group, over links that lose, double and reorder; processes that are killed, paused and cut
- * off, step down, hand over and start again. One seed decides everything.
+ * A random walk with complete coordinators that share one store and one group. Links lose, duplicate and reorder
+ * messages. Processes are killed, paused and partitioned, step down, hand over and restart. A single seed determines
+ * the whole run.
  */
 final class ElectionWalk {
 
@@ -37,7 +38,7 @@ final class ElectionWalk {
     final Duration window;
     final Preference preference;
 
-    /** Who led in each term. */
+    /** The leader of each term. */
     private final TreeMap<Long, ProcessId> terms = new TreeMap<>();
 
     private final Map<Long, ProcessId> winners = new HashMap<>();
@@ -50,9 +51,9 @@ final class ElectionWalk {
     private boolean isHealed;
 
     /**
-     * What is wrong with all processes of a walk.
+     * A defect that applies to all processes of a walk.
      *
-     * @param unguarded the name of the leases that exclude nobody; empty for none
+     * @param unguarded the name of the leases that provide no mutual exclusion, or empty for none
      */
     record Weakness(String unguarded, Duration stopWithin) {
 
@@ -113,7 +114,7 @@ final class ElectionWalk {
             links.mend(node, other);
         } else if (dice < 50) {
             process.isCut = !process.isCut;
-            say(process.self + (process.isCut ? " does not reach the store" : " reaches the store again"));
+            say(process.self + (process.isCut ? " cannot reach the store" : " can reach the store again"));
         } else if (dice < 55) {
             process.stepDown();
         } else if (dice < 60) {
@@ -135,7 +136,7 @@ final class ElectionWalk {
         process.start();
     }
 
-    /** The same for each run of a node. Not all want to lead. */
+    /** Returns the priority of a node id, which stays the same across restarts. */
     int priority(String node) {
         return new SplittableRandom(seed + node.hashCode()).nextInt(3);
     }
@@ -155,28 +156,29 @@ final class ElectionWalk {
         links.heal();
         running.values().forEach(process -> process.isCut = false);
         nodes.stream().filter(node -> !running.containsKey(node)).forEach(this::start);
-        // Whoever is paused wakes, the lease of whoever led runs out, the back-off ends, an election is held.
+        // Allow time for paused processes to resume, the last leader's lease to expire, the backoff to end, and an
+        // election
         pass(20_000 + 5 * lease.toMillis() + 4 * window.toMillis() + 5_000);
         ElectionProcess leads = leader();
         if (leads == null) {
-            throw violation("nobody leads although all is well");
+            throw violation("there is no leader although all faults have ended");
         }
         pass(15_000);
         Leader known = new Leader(leads.self, leads.term());
         for (ElectionProcess process : running.values()) {
             if (!known.equals(process.shown())) {
-                throw violation(process.self + " shows " + process.shown() + " as leader, and not " + known);
+                throw violation(process.self + " shows " + process.shown() + " as leader instead of " + known);
             }
         }
         int highest =
                 running.values().stream().mapToInt(each -> each.priority).max().orElseThrow();
         if (preference == Preference.PRIORITY && leads.priority < highest) {
-            throw violation(leads.self + " leads with priority " + leads.priority + ", and not one with " + highest);
+            throw violation(leads.self + " leads with priority " + leads.priority + " although the highest priority is " + highest);
         }
         long before = links.messages;
         pass(60_000);
         if (links.messages - before > 90L * nodes.size() * nodes.size()) {
-            throw violation((links.messages - before) + " messages are sent in a minute in which nothing happens");
+            throw violation((links.messages - before) + " messages were sent during an idle minute");
         }
     }
 
@@ -196,14 +198,14 @@ final class ElectionWalk {
     private void pass(long millis) {
         for (long left = millis; left > 0; left -= 50) {
             time.advance(Duration.ofMillis(Math.min(left, 50)));
-            count(leader() == null ? "looks without a leader" : "looks with a leader");
+            count(leader() == null ? "checks without a leader" : "checks with a leader");
             if (!problems.isEmpty()) {
                 throw violation(problems.get(0));
             }
         }
     }
 
-    // ---- what processes say
+    // ---- reports from the processes
 
     Collection<ElectionProcess> running() {
         return running.values();
@@ -221,15 +223,15 @@ final class ElectionWalk {
         terms.put(term, self);
         for (ElectionProcess other : running.values()) {
             if (!other.self.equals(self) && other.isStopping()) {
-                problem(self + " leads before the work of " + other.self + " has ended, which has stepped down");
+                problem(self + " leads before the work of the previous leader " + other.self + " has ended");
             }
         }
     }
 
-    /** Somebody is shown as leader. */
+    /** Checks that a reported leader really led in that term. */
     void shown(ProcessId by, Leader leader) {
         if (!leader.process().equals(terms.get(leader.term().value()))) {
-            problem(by + " shows " + leader + ", who has never led in this term");
+            problem(by + " shows " + leader + ", which never led in this term");
         }
     }
 

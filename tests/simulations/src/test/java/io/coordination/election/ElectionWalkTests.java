@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class ElectionWalkTests {
 
-    /** What 1,000 seeds contain at least: walks in which nothing happens show nothing. */
+    /** The minimum event counts per 1,000 seeds, because walks in which nothing happens prove nothing. */
     private static final Map<String, Long> LEAST = Map.ofEntries(
             Map.entry("terms", 5_000L),
             Map.entry("elections", 5_000L),

@@ -7,12 +7,14 @@ import io.coordination.time.TimeSource;
 import java.util.ArrayDeque;
 import java.util.Queue;
 
-/** The time of one process, which does nothing while it is paused, and then everything that fell due. */
+/**
+ * The clock and scheduler of one process, which runs nothing while paused and then runs everything that has become due.
+ */
 public final class PausingTime implements TimeSource, Scheduler {
 
     private final VirtualTime time;
 
-    /** What fell due during a pause, in its order. */
+    /** The tasks that became due during a pause, in order. */
     private final Queue<Runnable> waiting = new ArrayDeque<>();
 
     private long pausedUntil;
@@ -30,12 +32,12 @@ public final class PausingTime implements TimeSource, Scheduler {
         return time.now().nanos() < pausedUntil;
     }
 
-    /** It was killed. */
+    /** Marks the process as killed. */
     public void end() {
         isGone = true;
     }
 
-    /** Does something as soon as the process runs. */
+    /** Runs an action as soon as the process is running. */
     public void execute(Runnable action) {
         at(time.now().nanos(), action);
     }

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
-/** Tells whoever is refused which process has the lease, as databases and Redis do. */
+/** Reports the current holder to a refused caller, as databases and Redis do. */
 record TellingStore(LeaseStore store, Map<Resource, LockStatus.Elsewhere> holders) implements LeaseStore {
 
     TellingStore(LeaseStore store) {

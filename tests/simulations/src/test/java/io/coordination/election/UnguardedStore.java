@@ -9,7 +9,10 @@ import io.coordination.lock.Resource;
 import io.coordination.lock.Ticket;
 import java.util.function.Consumer;
 
-/** The store as one process sees it that does not respect leases of one name: it gets each of them, with tokens of its own. */
+/**
+ * A per-process view of the store that ignores mutual exclusion for one lock name: it always grants those leases, with
+ * its own tokens.
+ */
 final class UnguardedStore implements LeaseStore {
 
     private final LeaseStore store;
