@@ -27,12 +27,12 @@ import javax.tools.ToolProvider;
 import net.bytebuddy.agent.ByteBuddyAgent;
 
 /**
- * The core with a fault in its source. While it runs, it replaces the shipped classes for all threads of this JVM.
- * An edit may change the bodies of methods, but may not add or remove a field, a method or a lambda.
+ * A version of the core with a fault injected into its source. While it runs, it replaces the original classes for all
+ * threads of this JVM. An edit may change method bodies, but must not add or remove a field, a method or a lambda.
  */
 public record Mutant(List<Edit> edits) {
 
-    /** The core as it is shipped. */
+    /** The unmodified core. */
     public static final Mutant NONE = new Mutant(List.of());
 
     private static final JavaCompiler COMPILER = ToolProvider.getSystemJavaCompiler();
@@ -45,7 +45,10 @@ public record Mutant(List<Edit> edits) {
         T run() throws X;
     }
 
-    /** Replaces code that occurs once, with any line breaks. {@code $0} in the replacement is that code. */
+    /**
+     * Creates a mutant that replaces a code fragment, which must occur exactly once; whitespace is ignored when
+     * matching. {@code $0} in the replacement refers to the matched code.
+     */
     public static Mutant of(Class<?> type, String code, String replacement) {
         return NONE.and(type, code, replacement);
     }
@@ -64,7 +67,10 @@ public record Mutant(List<Edit> edits) {
         }
     }
 
-    /** Replaces the shipped classes until {@link #uninstall}. Other mutants may run meanwhile, if they edit other classes. */
+    /**
+     * Replaces the original classes until {@link #uninstall} is called. Other mutants may run in the meantime if they
+     * edit different classes.
+     */
     public void install() {
         Map<Class<?>, String> sources = new HashMap<>();
         for (Edit edit : edits) {
@@ -88,7 +94,7 @@ public record Mutant(List<Edit> edits) {
     private static String source(Class<?> type) {
         Path file = Path.of("coordination-core/src/main/java", type.getName().replace('.', '/') + ".java");
         try {
-            // Scripts run in the root of the project, and tests in their module
+            // Scripts run in the project root, whereas tests run in their module directory
             return Files.readString(Files.exists(file) ? file : Path.of("../..").resolve(file));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -104,8 +110,7 @@ public record Mutant(List<Edit> edits) {
                 .collect(Collectors.joining("\\s*")));
         long places = code.matcher(source).results().count();
         if (places != 1) {
-            throw new IllegalStateException(edit.type.getName() + " has \"" + edit.code + "\" in " + places
-                    + " places. Let the mutation name one.");
+            throw new IllegalStateException(edit.type.getName() + " contains \"" + edit.code + "\" in " + places + " places. The code to replace must occur exactly once.");
         }
         return code.matcher(source).replaceFirst(edit.replacement);
     }
@@ -144,7 +149,7 @@ public record Mutant(List<Edit> edits) {
         try {
             ByteBuddyAgent.install().redefineClasses(new ClassDefinition(type, bytes));
         } catch (ClassNotFoundException | UnmodifiableClassException e) {
-            throw new IllegalStateException(type.getName() + " could not be replaced.", e);
+            throw new IllegalStateException("Failed to redefine " + type.getName() + ".", e);
         }
     }
 }

@@ -25,7 +25,7 @@ class MutantTests {
     }
 
     @ParameterizedTest
-    @CsvSource({"no such code,in 0 places", "nodeId,Let the mutation name one", "+ incarnation;,does not compile"})
+    @CsvSource({"no such code,in 0 places", "nodeId,must occur exactly once", "+ incarnation;,does not compile"})
     void refusesAnEditThatDoesNotFit(String code, String message) {
         assertThatThrownBy(() -> Mutant.of(ProcessId.class, code, "?").run(PROCESS::toString))
                 .hasMessageContaining(message);

@@ -9,10 +9,10 @@ import java.util.function.LongConsumer;
 import java.util.stream.LongStream;
 
 /**
- * A weakened rule.
+ * A deliberately weakened rule.
  *
- * @param rule what it becomes
- * @param expected what the walks find, as a regular expression
+ * @param rule a description of the weakened behavior
+ * @param expected a regular expression for the violation that the walks must find
  */
 public record Mutation(String rule, String expected, Mutant mutant) {
 

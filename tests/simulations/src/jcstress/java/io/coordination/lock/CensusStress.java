@@ -10,15 +10,15 @@ import org.openjdk.jcstress.annotations.State;
 import org.openjdk.jcstress.infra.results.ZZZ_Result;
 import org.openjdk.jcstress.infra.results.Z_Result;
 
-/** Lock-free: the limits of a manager, and the end of its shutdown. */
+/** Stress tests for the lock-free limits of a manager and the completion of its shutdown. */
 public class CensusStress {
 
     @JCStressTest
-    @Outcome(id = "true, false, true", expect = Expect.ACCEPTABLE, desc = "the first was let in")
-    @Outcome(id = "false, true, true", expect = Expect.ACCEPTABLE, desc = "the second was let in")
-    @Outcome(expect = Expect.FORBIDDEN, desc = "more or fewer than the limit, or a place got lost")
+    @Outcome(id = "true, false, true", expect = Expect.ACCEPTABLE, desc = "the first was admitted")
+    @Outcome(id = "false, true, true", expect = Expect.ACCEPTABLE, desc = "the second was admitted")
+    @Outcome(expect = Expect.FORBIDDEN, desc = "more or fewer than the limit were admitted, or capacity was leaked")
     @State
-    public static class NoMoreThanTheLimitAreLetIn {
+    public static class AdmissionRespectsTheLimit {
 
         private final Census census = new Census(1, 10);
 
@@ -40,15 +40,15 @@ public class CensusStress {
     }
 
     @JCStressTest
-    @Outcome(id = "true", expect = Expect.ACCEPTABLE, desc = "one of the two saw that nothing is left")
-    @Outcome(id = "false", expect = Expect.FORBIDDEN, desc = "a shutdown that never ends")
+    @Outcome(id = "true", expect = Expect.ACCEPTABLE, desc = "one of the two threads saw that no entries remain")
+    @Outcome(id = "false", expect = Expect.FORBIDDEN, desc = "the shutdown never completes")
     @State
-    public static class AShutdownEndsWithTheLastEntry {
+    public static class ShutdownCompletesWithTheLastEntry {
 
         private final Census census = new Census(10, 10);
         private CompletableFuture<Void> end;
 
-        public AShutdownEndsWithTheLastEntry() {
+        public ShutdownCompletesWithTheLastEntry() {
             census.entryAdded();
         }
 

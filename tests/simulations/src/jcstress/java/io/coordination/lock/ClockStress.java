@@ -10,13 +10,13 @@ import org.openjdk.jcstress.annotations.State;
 import org.openjdk.jcstress.infra.results.JJJ_Result;
 import org.openjdk.jcstress.infra.results.JJ_Result;
 
-/** Lock-free: the clock that orders waiters and tokens. */
+/** Stress tests for the lock-free clock that orders waiters and tokens. */
 public class ClockStress {
 
     @JCStressTest
-    @Outcome(id = "1, 2, 3", expect = Expect.ACCEPTABLE, desc = "one after the other")
-    @Outcome(id = "2, 1, 3", expect = Expect.ACCEPTABLE, desc = "the other way round")
-    @Outcome(expect = Expect.FORBIDDEN, desc = "a value twice, or a lower one later")
+    @Outcome(id = "1, 2, 3", expect = Expect.ACCEPTABLE, desc = "first actor ran first")
+    @Outcome(id = "2, 1, 3", expect = Expect.ACCEPTABLE, desc = "second actor ran first")
+    @Outcome(expect = Expect.FORBIDDEN, desc = "a duplicate value, or a later value that is lower")
     @State
     public static class TwoThreadsNeverGetTheSameValue {
 
@@ -39,11 +39,11 @@ public class ClockStress {
     }
 
     @JCStressTest
-    @Outcome(id = "5, 11", expect = Expect.ACCEPTABLE, desc = "drawn before the observation")
-    @Outcome(id = "11, 12", expect = Expect.ACCEPTABLE, desc = "drawn after the observation")
-    @Outcome(expect = Expect.FORBIDDEN, desc = "an observation was forgotten, or the clock fell")
+    @Outcome(id = "5, 11", expect = Expect.ACCEPTABLE, desc = "read before the observation")
+    @Outcome(id = "11, 12", expect = Expect.ACCEPTABLE, desc = "read after the observation")
+    @Outcome(expect = Expect.FORBIDDEN, desc = "an observation was lost, or the clock went backwards")
     @State
-    public static class WhatWasObservedIsExceeded {
+    public static class NextValueExceedsObservedValue {
 
         private final HybridClock clock = new HybridClock();
 
@@ -53,7 +53,7 @@ public class ClockStress {
         }
 
         @Actor
-        public void draws(JJ_Result r) {
+        public void readsNext(JJ_Result r) {
             r.r1 = clock.next(5);
         }
 

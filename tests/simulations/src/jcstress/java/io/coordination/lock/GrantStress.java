@@ -11,7 +11,7 @@ import org.openjdk.jcstress.annotations.State;
 import org.openjdk.jcstress.infra.results.ZZZ_Result;
 import org.openjdk.jcstress.infra.results.ZZ_Result;
 
-/** Lock-free: how many handles a grant has, and how its loss is seen. */
+/** Stress tests for the lock-free handle count of a grant and the visibility of its loss. */
 public class GrantStress {
 
     private static Grant grant() {
@@ -29,10 +29,10 @@ public class GrantStress {
             id = "true, false, true",
             expect = Expect.ACCEPTABLE,
             desc = "re-entered first: the new handle is the last")
-    @Outcome(id = "false, true, false", expect = Expect.ACCEPTABLE, desc = "closed first: no way back in")
-    @Outcome(expect = Expect.FORBIDDEN, desc = "a grant was revived, or ended twice, or never")
+    @Outcome(id = "false, true, false", expect = Expect.ACCEPTABLE, desc = "closed first: re-entry is refused")
+    @Outcome(expect = Expect.FORBIDDEN, desc = "the grant was revived, ended twice, or never ended")
     @State
-    public static class AGrantIsNeverRevived {
+    public static class GrantIsNeverRevived {
 
         private final Grant grant = grant();
 
@@ -56,9 +56,9 @@ public class GrantStress {
     @Outcome(id = "false, false", expect = Expect.ACCEPTABLE, desc = "before")
     @Outcome(id = "false, true", expect = Expect.ACCEPTABLE, desc = "in between")
     @Outcome(id = "true, true", expect = Expect.ACCEPTABLE, desc = "after")
-    @Outcome(id = "true, false", expect = Expect.FORBIDDEN, desc = "lost, but nobody can say how")
+    @Outcome(id = "true, false", expect = Expect.FORBIDDEN, desc = "the state is lost, but the loss is not visible")
     @State
-    public static class WhoSeesThatItIsLostSeesTheLoss {
+    public static class LostStateImpliesVisibleLoss {
 
         private final Grant grant = grant();
 
@@ -68,7 +68,7 @@ public class GrantStress {
         }
 
         @Actor
-        public void looks(ZZ_Result r) {
+        public void reads(ZZ_Result r) {
             r.r1 = grant.state() == LeaseState.LOST;
             r.r2 = grant.loss() != null;
         }

@@ -8,10 +8,10 @@ import org.openjdk.jcstress.annotations.Outcome;
 import org.openjdk.jcstress.annotations.State;
 import org.openjdk.jcstress.infra.results.ZZ_Result;
 
-/** Lock-free: a handle counts once, however often and by whomever it is closed. */
+/** Stress test verifying that closing a lock-free handle counts only once, however many threads close it. */
 @JCStressTest
-@Outcome(id = "true, true", expect = Expect.ACCEPTABLE, desc = "the other handle kept the lease, and ended it")
-@Outcome(expect = Expect.FORBIDDEN, desc = "closing one handle twice closed the other one too")
+@Outcome(id = "true, true", expect = Expect.ACCEPTABLE, desc = "the other handle kept the lease until it was closed")
+@Outcome(expect = Expect.FORBIDDEN, desc = "closing one handle twice also closed the other one")
 @State
 public class HandleStress {
 

@@ -5,7 +5,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What the walks find when a rule is weakened. {@code scripts/simulate --messages --mutations} says how many it takes. */
+/**
+ * Verifies that the walks detect each weakened rule. {@code scripts/simulate --messages --mutations} reports how many
+ * walks that takes.
+ */
 class CausalMutationTests {
 
     private static final int MOST = 60;

@@ -17,8 +17,8 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 /**
- * Whole synchronizers over links that lose, double and reorder; processes that publish, freeze, crash, leave and start again; handlers that
- * take their time, fail and publish. One seed decides everything.
+ * A random walk with complete synchronizers over links that drop, duplicate and reorder messages. Processes publish,
+ * freeze, crash, leave and restart; handlers are slow, fail and publish. A single seed determines the whole run.
  */
 final class CausalWalk {
 
@@ -26,16 +26,16 @@ final class CausalWalk {
 
     private static final long MILLIS = 1_000_000;
 
-    /** Processes freeze in one of so many walks. */
+    /** Processes freeze in one out of this many walks. */
     private static final int FREEZING = 4;
 
-    /** In one of so many walks, processes have an inbox, and more of them stop normally. */
+    /** In one out of this many walks, processes have an inbox and stop gracefully more often. */
     private static final int STOPPING = 4;
 
-    /** Handlers that let time pass while others do. */
+    /** The maximum number of handlers that may advance the time simultaneously. */
     private static final int MOST_LINGERING = 4;
 
-    /** Whoever has no room left waits for those who are silent for so long only. */
+    /** How long a process with no capacity left waits for unresponsive processes. */
     private static final long IMPATIENCE = 1_000 * MILLIS;
 
     final Map<String, Long> counts = new TreeMap<>();
@@ -46,18 +46,18 @@ final class CausalWalk {
     final MessageSettings settings;
     final long slowest;
 
-    /** Of the subscribers to the two topics. */
+    /** The options of the subscribers to the two topics. */
     final List<SubscriberOptions> options;
 
     final double failing;
 
-    /** Processes that handled too little for too long. */
+    /** Processes that lagged behind in handling for too long. */
     final Set<ProcessId> wereBehind = new HashSet<>();
 
-    /** How often somebody went on without another one that had not said so. */
+    /** How often a process continued without another process that had not announced its departure. */
     int departures;
 
-    /** How often a process has come or gone. */
+    /** How often a process has joined or left. */
     int changes;
 
     private final long seed;
@@ -218,12 +218,15 @@ final class CausalWalk {
         pass(60_000);
         long idle = links.messages - before;
         if (idle > 10L * nodes.size() * nodes.size()) {
-            throw violation(idle + " messages are sent in a minute in which nothing happens");
+            throw violation(idle + " messages were sent during an idle minute");
         }
         counts.put("sent", links.messages);
     }
 
-    /** What anybody has handled who is there, everybody has who was there, or was given something that happened before it. */
+    /**
+     * Verifies that a message handled by any running process was also handled by every process that was present or
+     * received one of its causal predecessors.
+     */
     private void checkHandled(int message, boolean mustBe) {
         if (!mustBe && running.values().stream().noneMatch(each -> each.hasHandled(message))) {
             return;
@@ -234,8 +237,8 @@ final class CausalWalk {
                     || wasAnybodyAway() && process.hasLost(message);
             int before = process.handledBefore(message);
             if (!isExcused && (process.wasThere(message) || before >= 0)) {
-                throw violation(process.self + (before < 0 ? " was there" : " has handled " + before)
-                        + ", and has not handled message " + message + " of " + history.sender(message));
+                throw violation(process.self + (before < 0 ? " was present" : " has handled " + before)
+                        + ", but has not handled message " + message + " of " + history.sender(message));
             }
         }
     }
@@ -250,7 +253,7 @@ final class CausalWalk {
                 && status.members().stream().allMatch(member -> member.linked() && member.unhandled() == 0)
                 && status.clock().entries().size() <= running.size();
         if (!isFloor) {
-            throw violation(process.self + " keeps something after everybody has handled everything: " + status);
+            throw violation(process.self + " retains state after all messages were handled everywhere: " + status);
         }
     }
 
@@ -261,13 +264,13 @@ final class CausalWalk {
             throw violation(problems.get(0));
         }
         if (links.messages - before > 20_000 + 100 * millis) {
-            throw violation((links.messages - before) + " messages are sent in " + millis + " ms");
+            throw violation((links.messages - before) + " messages were sent in " + millis + " ms");
         }
     }
 
-    // ---- what processes ask and say
+    // ---- queries and callbacks for processes
 
-    /** A handler takes its time, and others go on meanwhile. */
+    /** Simulates a slow handler while other work continues. */
     void linger(long millis) {
         if (lingering < MOST_LINGERING) {
             lingering++;
@@ -293,12 +296,15 @@ final class CausalWalk {
         return isHealed;
     }
 
-    /** Whether anybody could have missed what others have forgotten, or did not keep for want of room. */
+    /**
+     * Whether any process could have missed messages that the others have discarded, or did not retain for lack of
+     * capacity.
+     */
     boolean wasAnybodyAway() {
         return largest > 1 || links.wereCut || wereApart || !wereBehind.isEmpty();
     }
 
-    /** How many bytes a message has beside its number. */
+    /** Returns the number of padding bytes to add to a message's number. */
     int padding() {
         return random.nextInt(largest);
     }
@@ -310,13 +316,13 @@ final class CausalWalk {
             wereBehind.add(left.process());
             long waited = time.now().nanos() - history.at(new MessageId(by.self, left.firstUnhandled()));
             if (hasRoom && waited < patience) {
-                problem(by.self + " says after " + waited + " ns that " + left.process() + " is behind");
+                problem(by.self + " reports after " + waited + " ns that " + left.process() + " is behind");
             }
         }
         if (left.reason() == Reason.SILENT) {
             long apart = links.apart(by.end, ends.get(left.process()));
             if (apart < patience) {
-                problem(by.self + " has lost its patience with " + left.process() + " after " + apart + " ns");
+                problem(by.self + " stopped waiting for " + left.process() + " after " + apart + " ns");
             }
         }
         departures += left.reason() == Reason.BEHIND || left.reason() == Reason.SILENT ? 1 : 0;

@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 
 class CausalWalkTests {
 
-    /** What 1,000 seeds contain at least: walks in which nothing happens show nothing. */
+    /** The minimum event counts per 1,000 seeds, because walks in which nothing happens prove nothing. */
     private static final Map<String, Long> LEAST = Map.ofEntries(
             Map.entry("handled", 500_000L),
             Map.entry("given up", 10_000L),
@@ -57,14 +57,14 @@ class CausalWalkTests {
         }
     }
 
-    /** Walks in which messages are skipped, a sender is over, or a process catches up, at a rare moment. */
+    /** Seeds in which messages are skipped, a sender terminates or a process catches up with rare timing. */
     @ParameterizedTest
     @ValueSource(longs = {1263, 5435, 7592, 12682})
     void orderHoldsAroundMessagesThatAreGone(long seed) {
         assertThat(SimulateMessages.violation(seed)).isNull();
     }
 
-    /** A link returns to a process that has joined or stood still meanwhile. */
+    /** Seeds in which a link is restored to a process that has joined or been frozen in the meantime. */
     @ParameterizedTest
     @ValueSource(longs = {650, 2742, 6138, 9898, 15894})
     void aProcessThatLinksAgainIsWaitedFor(long seed) {

@@ -9,12 +9,15 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Rules that walks meet too rarely: a script breaks something without the rule, and nothing with it. */
+/**
+ * Scripted scenarios for rules that the walks exercise too rarely. Each scenario fails without its rule and passes with
+ * it.
+ */
 class CausalWitnessTests {
 
     private static final Duration CUT = Duration.ofMillis(2_500);
 
-    /** What a subscriber has made of its messages: one text after another. */
+    /** The state that a subscriber builds from its messages: their concatenated text. */
     private static final class Story implements MessageHandler<String>, StateTransfer<String> {
 
         private String text = "";
@@ -47,7 +50,10 @@ class CausalWitnessTests {
                 .doesNotContain("own");
     }
 
-    /** Others have no room, and lose their patience early; it keeps what it has published, and they have not. */
+    /**
+     * The other instances run out of capacity and stop waiting early. The partitioned instance still has its own
+     * message, which they have not received.
+     */
     private static String storyOfOneThatWasAway() {
         Instances all = new Instances();
         all.settings = MessageSettings.defaults().withWindow(4).withPatience(Duration.ofSeconds(10));
@@ -85,8 +91,8 @@ class CausalWitnessTests {
     }
 
     /**
-     * It begins where {@code d} is, who has heard from {@code v} that it has handled the effect, and nothing of the cause, whose
-     * sender has left for good.
+     * The new instance starts from the position of {@code d}. Instance {@code d} has learned from {@code v} that the
+     * effect was handled, but nothing about the cause, whose sender has left permanently.
      */
     private static String storyOfOneThatBegins() {
         Instances all = new Instances();
@@ -94,7 +100,7 @@ class CausalWitnessTests {
         Instance d = all.start("d", told(new Story()));
         Instance e = all.start("e", told(new Story()));
         Instance s = all.start("s", told(new Story()));
-        // What e says of itself does not come.
+        // Drop the progress reports from e to d.
         all.links.losing = (from, to, body) -> from.equals(e.self) && to.equals(d.self);
         s.publish("story", "cause ");
         all.settle();
@@ -179,7 +185,7 @@ class CausalWitnessTests {
         }
     }
 
-    /** One that is handed nothing. */
+    /** Creates a subscriber that does not take part in state transfer. */
     private static Subscriber<String> told(Story story) {
         return Subscriber.of("story", String.class, story);
     }

@@ -3,7 +3,10 @@ package io.coordination.causal;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What has to be true of a message when its publisher is told that it is delivered, or handled. */
+/**
+ * Checks the conditions that must hold when a publisher receives confirmation that its message was delivered or
+ * handled.
+ */
 final class Confirmation {
 
     private final CausalWalk walk;
@@ -38,13 +41,13 @@ final class Confirmation {
         if (process == publisher || walk.links.areLinked(publisher.end, process.end)) {
             linked.add(expected);
         } else if (isAround(process) && !process.end.isFrozen()) {
-            // A frozen process cannot say that it has lost its link, so no other one speaks for it
+            // A frozen process cannot report that it has lost its link, so no other process reports on its behalf
 
             around.add(expected);
         }
     }
 
-    /** Whether somebody who takes part is linked to both. */
+    /** Whether some participating process is linked to both the publisher and the given process. */
     private boolean isAround(WalkProcess process) {
         return walk.running().stream()
                 .anyMatch(other -> other.isPresent()
@@ -76,8 +79,7 @@ final class Confirmation {
         boolean isTrue = guarantee == Guarantee.HANDLED ? process.hasHandled(message) : process.hasBeenGiven(id);
         if (!isTrue) {
             walk.problem(
-                    publisher.self + " is told that message " + message + " is " + guarantee + ", but " + process.self
-                            + " has not: " + publisher.synchronizer.status().members());
+                    publisher.self + " received confirmation that message " + message + " is " + guarantee + ", but " + process.self + " has not reached that state: " + publisher.synchronizer.status().members());
         }
     }
 }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Handlers that take longer than they may, on threads of their own, in time that passes when the test says so. */
+/** Tests handlers that exceed their timeout. The handlers run on real threads, while the test controls virtual time. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class HandlerTimeOutTests {
 

@@ -8,17 +8,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Knows the whole history, and of each message all that happened before it. Looks at what handlers are given, never at a clock. */
+/**
+ * Records the complete history and the causal past of each message. It relies only on deliveries to handlers, never on
+ * a clock.
+ */
 final class HappensBefore {
 
     private final List<Message> messages = new ArrayList<>();
     private final Map<MessageId, Integer> numbers = new HashMap<>();
     private final Map<ProcessId, BitSet> known = new TreeMap<>();
 
-    /** @param past all messages that happened before it */
+    /**
+     * A published message.
+     *
+     * @param past all messages that happened before it
+     */
     private record Message(ProcessId sender, String topic, long at, BitSet past) {}
 
-    /** Returns the number of the message in the history. */
+    /** Records a published message and returns its number in the history. */
     int published(ProcessId by, String topic, long at) {
         int message = messages.size();
         BitSet knows = knownTo(by);
@@ -27,17 +34,17 @@ final class HappensBefore {
         return message;
     }
 
-    /** What its process calls it. */
+    /** Records the id that the sender assigned to the message. */
     void isCalled(MessageId id, int message) {
         numbers.put(id, message);
     }
 
-    /** Its process keeps it until it takes part. */
+    /** Records that the sender holds the message back until it has joined. */
     void isKept(int message) {
         knownTo(sender(message)).clear(message);
     }
 
-    /** It is published now, and comes after all that its process knows. */
+    /** Records that a deferred message is published now, causally after everything that its sender knows. */
     void leaves(int message, long at) {
         Message kept = messages.get(message);
         BitSet knows = knownTo(kept.sender);
@@ -45,20 +52,20 @@ final class HappensBefore {
         knows.set(message);
     }
 
-    /** It was not published after all; nothing was published since. */
+    /** Removes a message whose publication was refused. It must be the most recent one. */
     void withdraw(int message) {
         Message withdrawn = messages.remove(message);
         knownTo(withdrawn.sender).clear(message);
     }
 
-    /** A process was given a message, and so knows of all that happened before. */
+    /** Records that a message was delivered to a process, which therefore knows its whole causal past. */
     void learns(ProcessId process, int message) {
         BitSet knows = knownTo(process);
         knows.or(past(message));
         knows.set(message);
     }
 
-    /** A process knows what another one has made of these messages. */
+    /** Records that a process received state that another process built from the given messages. */
     void learns(ProcessId process, BitSet all) {
         all.stream().forEach(message -> learns(process, message));
     }
@@ -75,12 +82,12 @@ final class HappensBefore {
         return messages.get(message).topic;
     }
 
-    /** When it was published. */
+    /** Returns the time at which the message was published. */
     long at(MessageId id) {
         return messages.get(numbers.get(id)).at;
     }
 
-    /** Null for one that was not published. */
+    /** Returns the number of the message, or null if it was not published. */
     Integer number(MessageId id) {
         return numbers.get(id);
     }

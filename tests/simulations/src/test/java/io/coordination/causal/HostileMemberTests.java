@@ -30,8 +30,9 @@ import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
 /**
- * A member that says anything at all, in the right form: the others fail nowhere and stay in their bounds. What is handled is another
- * matter: members know the secret, and are believed. {@code -Dmember.talks=N} has N of them.
+ * Verifies that instances neither fail nor exceed their bounds when another instance sends arbitrary well-formed
+ * messages. The handled messages are not checked, because instances that know the secret are trusted.
+ * {@code -Dmember.talks=N} sets the number of runs.
  */
 class HostileMemberTests {
 
@@ -41,7 +42,7 @@ class HostileMemberTests {
 
     @Test
     void theOthersFailNowhereAndStayInTheirBounds() throws MalformedMessageException {
-        // An effect or an observer that fails is logged, and not thrown
+        // Failures of effects and observers are logged rather than thrown
         ListAppender<ILoggingEvent> failures = new ListAppender<>();
         failures.start();
         Logger runtime = (Logger) LoggerFactory.getLogger("io.coordination.runtime");
@@ -115,7 +116,9 @@ class HostileMemberTests {
             };
         }
 
-        /** The same to all: one that says different things under one number is not noticed. */
+        /**
+         * Returns the same message to all receivers, because different messages with the same number are not detected.
+         */
         private Published published(MessageId id) {
             return published.computeIfAbsent(
                     id,
@@ -166,13 +169,16 @@ class HostileMemberTests {
             return random.nextInt(4) == 0 ? nobody() : known.get(random.nextInt(known.size()));
         }
 
-        /** What it passes on in the name of the others is believed: members know the secret of the cluster. */
+        /**
+         * Never returns one of the honest instances: messages relayed in their name are trusted, because the sender
+         * knows the cluster secret.
+         */
         private ProcessId ownOrNobody() {
             return random.nextInt(4) == 0 ? nobody() : known.get(known.size() - 1);
         }
 
         private ProcessId nobody() {
-            return new ProcessId("nobody " + random.nextInt(10_000), random.nextInt(3));
+            return new ProcessId("unknown " + random.nextInt(10_000), random.nextInt(3));
         }
 
         private Range range() {
@@ -184,7 +190,7 @@ class HostileMemberTests {
             return Math.max(1, natural());
         }
 
-        /** Mostly near what is true; or of any length. */
+        /** Returns a number that is usually small and plausible, and otherwise of arbitrary magnitude. */
         private long natural() {
             return random.nextInt(3) > 0 ? random.nextInt(8) : random.nextLong() >>> 1 + random.nextInt(63);
         }

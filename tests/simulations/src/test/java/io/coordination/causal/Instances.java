@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 
-/** Synchronizers that talk over links without faults, in virtual time. Payloads are texts. */
+/** Synchronizers that communicate over fault-free links in virtual time. Payloads are strings. */
 public final class Instances {
 
     static final Duration MOMENT = Duration.ofMillis(300);
@@ -24,7 +24,7 @@ public final class Instances {
     MessageSettings settings = MessageSettings.defaults();
     private final Map<String, Long> incarnations = new HashMap<>();
 
-    /** Takes part when this returns, unless there are others to wait for. */
+    /** Starts an instance. It has joined when this method returns, unless it must wait for other instances. */
     Instance start(String node, Subscriber<?>... subscribers) {
         Instance instance = create(node, builder -> builder);
         for (Subscriber<?> subscriber : subscribers) {
@@ -35,17 +35,17 @@ public final class Instances {
         return instance;
     }
 
-    /** Until whoever has started takes part, also if nobody else is there. */
+    /** Advances the time until started instances have joined, even if no other instance is present. */
     public void awaitPart() {
         pass(Duration.ofSeconds(6));
     }
 
-    /** One that is not started. */
+    /** Creates an instance without starting it. */
     public Instance create(String node, UnaryOperator<SynchronizerBuilder> more) {
         return new Instance(nextProcess(node), false, more);
     }
 
-    /** One that is not started, and has links to voters only. */
+    /** Creates a worker, which links only to voters, without starting it. */
     Instance createWorker(String node, UnaryOperator<SynchronizerBuilder> more) {
         return new Instance(nextProcess(node), true, more);
     }
@@ -54,7 +54,10 @@ public final class Instances {
         return new ProcessId(node, incarnations.merge(node, 1L, Long::sum));
     }
 
-    /** Its instance stops without a goodbye, because it wants its messages when it is back. It is given none. */
+    /**
+     * Returns a subscriber with an inbox, which receives no messages. Its instance stops without a goodbye, so that
+     * messages are retained for its return.
+     */
     static Subscriber<String> withInbox() {
         Inbox inbox = new Inbox() {
             @Override
@@ -73,19 +76,19 @@ public final class Instances {
         time.advance(duration);
     }
 
-    /** Long enough for messages to be handled, and for all to hear of it. */
+    /** Advances the time far enough for messages to be handled and for all instances to learn that. */
     public void settle() {
         pass(MOMENT);
     }
 
-    /** One of them. */
+    /** A single simulated instance. */
     public final class Instance {
 
         public final ProcessId self;
         public final CrossInstanceSynchronizer synchronizer;
         public final SimulatedLinks.End end;
 
-        /** What it was told that is not of single messages. */
+        /** The observer notifications that do not concern individual messages. */
         final List<String> news = Collections.synchronizedList(new ArrayList<>());
 
         final List<DeadLetter> deadLetters = Collections.synchronizedList(new ArrayList<>());
@@ -119,7 +122,10 @@ public final class Instances {
                     topic, payload, PublishOptions.defaults().withWaitAtMost(Duration.ZERO));
         }
 
-        /** Completes when the guarantee is true, and waits for that as long as it takes. */
+        /**
+         * Publishes a message and returns a future that completes, with practically no timeout, when the guarantee is
+         * met.
+         */
         CompletableFuture<MessageId> publishUntil(Guarantee guarantee, String topic, String payload) {
             PublishOptions options = PublishOptions.defaults()
                     .withGuarantee(guarantee)
@@ -152,7 +158,7 @@ public final class Instances {
         }
     }
 
-    /** Writes and reads texts. */
+    /** Encodes and decodes strings. */
     static final class Texts implements PayloadCodec {
 
         @Override
@@ -163,7 +169,7 @@ public final class Instances {
         @Override
         public Object read(byte[] bytes, Type type) {
             if (type != String.class) {
-                throw new NoClassDefFoundError("What " + type.getTypeName() + " needs is not here");
+                throw new NoClassDefFoundError("A class required by " + type.getTypeName() + " is missing");
             }
             return new String(bytes, StandardCharsets.UTF_8);
         }

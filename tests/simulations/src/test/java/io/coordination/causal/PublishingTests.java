@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** When a message is published, when it is not, and what its publisher is told. */
+/** Tests when a message is published or refused, and which confirmations its publisher receives. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class PublishingTests {
 
@@ -29,7 +29,7 @@ class PublishingTests {
     private final List<String> handled = new ArrayList<>();
     private boolean isFailing = true;
 
-    /** Handles nothing until it is told to, and then within a second. */
+    /** Returns a subscriber that fails until {@code isFailing} is cleared, and then succeeds within a second. */
     private Subscriber<String> slow() {
         return Subscriber.of("topic", String.class, message -> {
                     if (isFailing) {
@@ -120,7 +120,10 @@ class PublishingTests {
         assertThat(handled).containsOnly("early").hasSize(MessageSettings.SMALLEST_WINDOW);
     }
 
-    /** A thread that waits for room. Completes with why it was refused, and with nothing if it was not. */
+    /**
+     * Starts a thread that waits for capacity. The future completes with the refusal, or with null if the message was
+     * accepted.
+     */
     private static Thread waiting(
             Instance instance, String payload, Duration atMost, CompletableFuture<Throwable> refused) {
         Thread thread = new Thread(() -> {
@@ -181,7 +184,7 @@ class PublishingTests {
                         NotConfirmedException.class,
                         late -> assertThat(late.message()).isEqualTo(new MessageId(one.self, 1)))
                 .hasMessageContaining(other.self.toString());
-        // It still goes to those who have not.
+        // The message is still delivered to the instances that have not confirmed it.
         all.links.losing = (from, to, body) -> false;
         isFailing = false;
         all.pass(Duration.ofSeconds(2));
@@ -234,7 +237,7 @@ class PublishingTests {
         assertThat(handled).containsExactly("first", "second");
     }
 
-    /** As many are kept for it as fit into the reserve. */
+    /** Messages are retained for the frozen instance as long as they fit into the reserve. */
     @ParameterizedTest
     @ValueSource(ints = {20, 200})
     void oneThatStandsStillHoldsUpOthersForASecondAtMost(int messages) {
@@ -268,7 +271,10 @@ class PublishingTests {
                 .isNotEmpty();
     }
 
-    /** Each of three instances publishes one message for each that it is given, and all are told of these. */
+    /**
+     * Each of three instances publishes one message for each order that it receives, and all instances subscribe to
+     * those messages.
+     */
     private static List<DeadLetter> refusalsOfHandlers() {
         Instances all = new Instances();
         all.settings = MessageSettings.defaults().withWindow(MessageSettings.SMALLEST_WINDOW);

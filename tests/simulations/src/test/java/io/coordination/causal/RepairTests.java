@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
 
-/** Who has a message can repeat it, for as long as somebody may need it. */
+/** Verifies that any instance that holds a message can retransmit it for as long as another instance may need it. */
 class RepairTests {
 
     private static final int LARGE = 30_000;
@@ -44,7 +44,7 @@ class RepairTests {
         Instance other = all.start("other");
         List<String> handled = new ArrayList<>();
         Instance receiver = all.start("receiver", reader(handled));
-        // The other one does not hear that the first message can be forgotten.
+        // The other instance does not learn that the first message can be discarded.
         all.links.losing = (from, to, body) -> to.equals(other.self) && body.bytes()[0] == SyncWriter.DIGEST;
         sender.publish("topic", "first" + " ".repeat(LARGE));
         all.settle();
@@ -82,7 +82,7 @@ class RepairTests {
     void whatItsSenderHasForgottenComesFromWhoeverLetSomebodyBegin() {
         all.start("donor");
         Instance sender = all.start("sender");
-        // The sender does not hear that the receiver has begun.
+        // The sender does not learn that the receiver has joined.
         all.links.losing = (from, to, body) -> to.equals(sender.self) && saysThatItTakesPart(from, body);
         List<String> handled = new ArrayList<>();
         Instance receiver = all.start("receiver", reader(handled));

@@ -15,8 +15,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /**
- * Listed voters and workers stop normally and start again, one at a time, while the others publish. Nothing fails, but links
- * take a while to come up. So no message may be missed, no publisher may wait, and no process may report a loss.
+ * Listed voters and workers stop gracefully and restart, one at a time, while the others publish. Nothing fails, but
+ * links take a while to come up. No message may be missed, no publisher may wait, and no process may report a loss.
  */
 final class RestartWalk {
 
@@ -25,16 +25,16 @@ final class RestartWalk {
     private static final Duration PATIENCE = Duration.ofSeconds(8);
     private static final long MILLIS = 1_000_000;
 
-    /** The longest pause between the dials of a worker without links. */
+    /** The maximum delay between the connection attempts of a worker without links. */
     private static final int LINK_MILLIS = 500;
 
     private static final int HANDLER_MILLIS = 60;
 
-    /** How the others learn that a process stops. */
+    /** How the other processes learn that a process is stopping. */
     private enum Signal {
-        /** Its links stay open until later. */
+        /** A stop message is sent, and the links stay open for a while. */
         MESSAGE,
-        /** As from release 0.2, which sends no notice. */
+        /** The links close without a stop message, as in release 0.2. */
         END_OF_LINK,
         BOTH
     }
@@ -92,7 +92,7 @@ final class RestartWalk {
         counts.merge(haveInboxes ? "restarts with an inbox" : "restarts", 1L, Long::sum);
     }
 
-    /** Returns when the start of an application would end. */
+    /** Starts an instance and returns at the point where application startup would complete. */
     private void start(String node) {
         for (String other : running.keySet()) {
             all.links.cut(node, other);
@@ -111,7 +111,7 @@ final class RestartWalk {
         running.put(node, new Running(instance, handled));
         instance.start();
         await(
-                instance.self + " waits at its start",
+                instance.self + " is blocked during startup",
                 1_500,
                 () -> instance.synchronizer.status().state() == MessagesStatus.State.JOINED);
     }

@@ -63,28 +63,28 @@ class RestartWalkTests {
                         WAITS + "|.* SILENT",
                         Mutant.of(PeerSynchronizer.class, "broadcast.sayStopped();", "")),
                 new Mutation(
-                        "the reason for the end of a link is ignored",
+                        "the reason for closing a link is ignored",
                         WAITS + "|.* SILENT",
                         Mutant.of(PeerSynchronizer.class, "broadcast.stopped(stopped, now);", "")),
                 new Mutation(
-                        "nothing is kept for a stopped process",
+                        "no messages are retained for a stopped process",
                         MISSES,
                         Mutant.of(PeerSynchronizer.class, "broadcast.sayStopped();", "broadcast.sayGoodbye();")),
                 new Mutation(
-                        "a stopped process counts as silent",
+                        "a stopped process counts as unresponsive",
                         ".* SILENT",
                         Mutant.of(Membership.class, "remote.isStopped ? Reason.GOODBYE", "false ? Reason.GOODBYE")),
                 new Mutation(
-                        "workers keep nothing for each other when their last voter leaves",
+                        "workers retain no messages for each other when their last voter leaves",
                         MISSES,
                         Mutant.of(Broadcast.class, "awaited.left(from, digest, now);", "")),
                 new Mutation(
-                        "a voter that begins keeps nothing for workers that dial later",
+                        "a starting voter retains no messages for workers that dial later",
                         MISSES,
                         Mutant.of(Broadcast.class, "awaited.addWorkers(now);", "")),
                 new Mutation(
-                        "the first member waits for links that cannot come",
-                        ".* waits at its start",
+                        "the first instance waits for links that can never be established",
+                        ".* is blocked during startup",
                         Mutant.of(Joining.class, "isAlone || ", "")));
     }
 }

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Searches for longer than a build can; {@code scripts/simulate --messages} runs it. */
+/** Runs more walks than a build has time for. Started by {@code scripts/simulate --messages}. */
 public final class SimulateMessages {
 
     private SimulateMessages() {}
@@ -30,7 +30,7 @@ public final class SimulateMessages {
             try {
                 walk.run(CausalWalk.STEPS);
             } catch (AssertionError violation) {
-                // The trace of the first one, and of others their first line.
+                // Print the full trace of the first violation, and only the first line of later ones.
                 String what = String.valueOf(violation.getMessage());
                 System.out.println(
                         failed++ == 0 ? what : what.lines().findFirst().orElse(what));
@@ -45,7 +45,7 @@ public final class SimulateMessages {
         System.exit(failed == 0 ? 0 : 1);
     }
 
-    /** How many walks it takes to notice, five times. */
+    /** Returns a table row with the number of walks needed for each of five detections of the mutation. */
     private static String row(Mutation mutation, long first, long seeds) {
         List<Long> walks = new ArrayList<>();
         List<String> found = new ArrayList<>();
@@ -61,7 +61,7 @@ public final class SimulateMessages {
         return "| " + mutation + " | " + walks + " |\n    " + String.join("\n    ", found);
     }
 
-    /** What a walk finds, in one line; null if that is nothing. */
+    /** Returns the first line of the violation that a walk finds, or null if it finds none. */
     static @Nullable String violation(long seed) {
         try {
             new CausalWalk(seed).run(CausalWalk.STEPS);

@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Who starts late, or was away for too long, takes over what others have made of the messages that it was not given. */
+/**
+ * Verifies that an instance that starts late, or was unreachable for too long, receives the state that other instances
+ * built from the messages it missed.
+ */
 class StateTransferTests {
 
     private static final Duration PATIENCE = Duration.ofSeconds(5);
@@ -21,7 +24,7 @@ class StateTransferTests {
         all.settings = MessageSettings.defaults().withPatience(PATIENCE);
     }
 
-    /** Keeps every payload in order, and hands all over. */
+    /** Stores every payload in order, and transfers all of them as its state. */
     private static final class Board implements StateTransfer<String> {
 
         private final List<String> payloads = new ArrayList<>();
@@ -120,6 +123,6 @@ class StateTransferTests {
         assertThatThrownBy(() -> one.subscribe(new Board().subscriber()))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("\"topic\"")
-                .hasMessageContaining("before the start");
+                .hasMessageContaining("before the synchronizer starts");
     }
 }

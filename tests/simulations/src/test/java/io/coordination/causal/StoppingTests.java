@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Normal stops in situations that {@link RestartWalk} does not have. */
+/** Tests graceful stops in situations that {@link RestartWalk} does not cover. */
 class StoppingTests {
 
     private final Instances all = new Instances();
@@ -70,7 +70,10 @@ class StoppingTests {
                 .sum();
     }
 
-    /** An instance that starts after the stop does not know the stopped one. The older instance speaks for that one. */
+    /**
+     * An instance that starts after the stop does not know the stopped instance, so the older instance reports on its
+     * behalf.
+     */
     @ParameterizedTest
     @CsvSource({"old,1", "old,30000", "new,1", "new,30000"})
     void messagesForAStoppedInstanceNeverTakeThePublishersRoom(String node, int bytes) {
