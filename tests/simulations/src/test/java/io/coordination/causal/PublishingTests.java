@@ -92,8 +92,8 @@ class PublishingTests {
         while (handled.size() < expected.size()) {
             all.settle();
         }
-        for (Thread publisher : publishers) {
-            publisher.join();
+        for (Thread thread : publishers) {
+            thread.join();
         }
         assertThat(handled).isEqualTo(expected);
     }
