@@ -12,7 +12,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** Runs blocking code in virtual time. Each task has a thread, but only one runs, until it ends or sleeps. So every run has the same order. */
+/**
+ * Runs blocking code in virtual time. Each task has its own thread, but only one thread runs at a time, until its task
+ * ends or sleeps. Every run therefore has the same order.
+ */
 final class Actors {
 
     private static final Executor THREADS = Workers.onDemand("actor");
@@ -23,7 +26,7 @@ final class Actors {
         boolean isDead;
     }
 
-    /** Either begins a task, or wakes one. */
+    /** An event that either starts a task or wakes a sleeping one. */
     private record Event(
             long at,
             long number,
@@ -31,7 +34,7 @@ final class Actors {
             @Nullable Runnable task,
             @Nullable Semaphore sleeper) {}
 
-    /** For tasks that belong to no process. */
+    /** The group for tasks that belong to no process. */
     final Group world = new Group();
 
     private final PriorityQueue<Event> agenda =
@@ -48,7 +51,10 @@ final class Actors {
         agenda.add(new Event(now + Math.max(0, after), events++, group, task, null));
     }
 
-    /** Also returns in a dead group, so that the thread can end. Keeps an interrupt for later. */
+    /**
+     * Sleeps in virtual time. Returns even if the group is dead, so that the thread can terminate. An interrupt is
+     * preserved.
+     */
     void sleep(Group group, long nanos) {
         Semaphore sleeper = new Semaphore(0);
         agenda.add(new Event(now + Math.max(0, nanos), events++, group, null, sleeper));
@@ -61,15 +67,15 @@ final class Actors {
         sleeper.acquireUninterruptibly();
     }
 
-    /** Returns when no task is left. */
+    /** Runs all tasks and returns when none is left. */
     void run() {
         THREADS.execute(() -> runFrom(next()));
         try {
             boolean unused = done.get(Duration.ofMinutes(1).toSeconds(), TimeUnit.SECONDS);
         } catch (ExecutionException failed) {
-            throw new IllegalStateException("a task has thrown " + failed.getCause(), failed.getCause());
+            throw new IllegalStateException("a task threw " + failed.getCause(), failed.getCause());
         } catch (InterruptedException | TimeoutException blocked) {
-            throw new IllegalStateException("a task blocks outside of the virtual time", blocked);
+            throw new IllegalStateException("a task is blocked outside of virtual time", blocked);
         }
     }
 

@@ -12,16 +12,19 @@ import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The promises of durable operations. It keeps the first violation instead of throwing, as the shipped code would catch that. */
+/**
+ * Checks the guarantees of durable operations. The first violation is recorded instead of thrown, because the
+ * production code would catch the exception.
+ */
 final class Invariants {
 
     private final JournalWalk walk;
     private final Map<String, WalkStep> steps = new LinkedHashMap<>();
 
-    /** By attempt, also after the journal has deleted them. */
+    /** The verdicts by attempt, retained even after the journal has deleted them. */
     private final Map<String, End> verdicts = new HashMap<>();
 
-    /** Attempts whose steps were written again, so that two recoveries may undo them. */
+    /** The attempts whose steps were written again, so that two recoveries may undo them. */
     private final Set<String> repeated = new HashSet<>();
 
     private @Nullable String violation;
@@ -128,7 +131,7 @@ final class Invariants {
         step.keptAt = now;
     }
 
-    /** The transaction with the work of a step was committed. */
+    /** Called when the transaction that contains the work of a step has committed. */
     void committed(WalkStep step) {
         step.effects++;
         if (step.hasBegun()) {
@@ -136,7 +139,7 @@ final class Invariants {
         }
     }
 
-    /** A caller without a transaction has got a result. */
+    /** Called when a caller without a transaction has received a result. */
     void answered(WalkStep root, @Nullable String result) {
         WalkStep source = result == null ? null : find(result);
         if (source != root) {
@@ -185,10 +188,10 @@ final class Invariants {
     }
 
     /**
-     * Returns a step that is neither kept, nor undone, nor stuck; null if there is none. The effect of an owner that has died may come after the
-     * rollback.
+     * Returns a step that is neither kept, undone nor stuck, or null if there is none. The effect of an owner that has
+     * died may occur after the rollback.
      *
-     * @param stuck the attempt ids of the steps that are reported
+     * @param stuck the attempt ids of the steps that are reported as stuck
      */
     @Nullable
     WalkStep unsettled(Set<String> stuck) {

@@ -4,7 +4,7 @@ import io.coordination.Mutant;
 import io.coordination.Mutation;
 import java.util.stream.Stream;
 
-/** The safety rules of durable operations, each weakened. */
+/** Mutations that each weaken one safety rule of durable operations. */
 final class JournalMutations {
 
     private static final String KEPT_IS_UNDONE = "a kept step is undone";
@@ -31,7 +31,7 @@ final class JournalMutations {
                         KEPT_IS_UNDONE + "|" + LATE_COMMIT,
                         Mutant.of(RunningAttempt.class, "journal.isEnding(rootId())", "false")),
                 new Mutation(
-                        "a success that travels with its commit cannot arrive later",
+                        "a success sent with its commit is assumed never to arrive late",
                         KEPT_IS_UNDONE + "|" + LATE_COMMIT,
                         Mutant.of(Attempt.class, "void mayArriveLater() {", "$0 if (true) return;")),
                 new Mutation(
@@ -39,7 +39,7 @@ final class JournalMutations {
                         LOST,
                         Mutant.of(RunningAttempt.class, "isInserted && carrier", "carrier")),
                 new Mutation(
-                        "a transaction commits although the verdict is taken",
+                        "a transaction commits although another verdict exists",
                         LATE_COMMIT,
                         Mutant.of(
                                 RunningAttempt.class,
@@ -69,7 +69,7 @@ final class JournalMutations {
                         "a success keeps a step that has failed",
                         Mutant.of(End.class, "isSuccess && !excluded.contains(step)", "isSuccess")),
                 new Mutation(
-                        "a nested step is undone while its commit is under way",
+                        "a nested step is undone while its commit is in flight",
                         LOST,
                         Mutant.of(DurableCall.class, "mayStillCommit && parts", "false && parts")),
                 new Mutation(
@@ -81,7 +81,7 @@ final class JournalMutations {
                         LOST + "|an id has succeeded twice",
                         Mutant.of(Attempt.class, "if (isInDoubt || !left", "if (!isInDoubt && !left")),
                 new Mutation(
-                        "an owner gives up closing",
+                        "an owner does not retry closing an attempt",
                         LOST + "|an attempt stays open",
                         Mutant.of(Closings.class, "failed.add(closing); retrying", "retrying")),
                 new Mutation(
@@ -93,7 +93,7 @@ final class JournalMutations {
                         "a repeated rollback may undo a later call",
                         Mutant.of(LateSteps.class, "step.needsRollback() && !isLeftOut", "step.needsRollback()")),
                 new Mutation(
-                        "a success gives up its id",
+                        "a success releases its id",
                         "an id has succeeded twice",
                         Mutant.of(Change.class, "Kind.KEEP :", "Kind.KEEP_WITHOUT_ID :")),
                 new Mutation(
@@ -128,15 +128,15 @@ final class JournalMutations {
                                 "if (!problem.isEmpty()) { return report(",
                                 "if (false) { return report(")),
                 new Mutation(
-                        "a recovery goes on without its claim",
+                        "a recovery continues without its claim",
                         "two instances undo a step without a suspicion",
                         Mutant.of(Takeover.class, "!journal.replace(rootId, seen, claim)", "$0 && false")),
                 new Mutation(
-                        "the next holder goes on although an attempt stays open",
+                        "the next holder proceeds although an attempt is still open",
                         "a holder of the lock builds on half-done work",
                         Mutant.of(LockGuard.class, "if (left == null)", "if (left == null || true)")),
                 new Mutation(
-                        "a try that kills its instance is not counted",
+                        "a rollback attempt that kills its instance is not counted",
                         "a rollback keeps killing instances",
                         Mutant.of(Progress.class, "crashes + 1", "crashes")),
                 new Mutation(

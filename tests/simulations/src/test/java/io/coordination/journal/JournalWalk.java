@@ -16,8 +16,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One random history of durable operations on three instances, which are killed, paused and disconnected. Then the faults stop, and each step must be
- * kept, undone or stuck. Then an operator retries the stuck ones, and no row may remain. One seed decides everything.
+ * One random history of durable operations on three instances that are killed, paused and disconnected. When the faults
+ * stop, each step must be kept, undone or stuck. An operator then retries the stuck steps, after which no row may
+ * remain. The history is fully determined by its seed.
  */
 final class JournalWalk {
 
@@ -33,15 +34,21 @@ final class JournalWalk {
     final Invariants invariants = new Invariants(this);
     final SimulatedTables tables = new SimulatedTables(actors, invariants);
 
-    /** Instances are only killed, or lose the database together. So no living one may be suspected. */
+    /**
+     * Whether the only faults are kills and database outages that affect all instances. In that case, no live instance
+     * may be suspected.
+     */
     final boolean isCalm;
 
-    /** No row expires while there are faults. Only then does the product send a verdict together with a commit. */
+    /**
+     * Whether rows are retained for as long as faults occur. Only then does the production code send a verdict together
+     * with a commit.
+     */
     final boolean hasLongRetention;
 
     final LocalLeaseStore lockStore = new LocalLeaseStore(() -> new Moment(actors.now(), actors.now() / 1_000));
 
-    /** Whether some rollbacks always fail, or kill their instance. */
+    /** Whether some rollbacks always fail or kill their instance. */
     boolean hasFlaws = true;
 
     long outageUntil;
@@ -52,7 +59,7 @@ final class JournalWalk {
     private boolean hasFaults = true;
     private int started;
 
-    /** Calls and late statements that are not over. */
+    /** The number of unfinished calls and late statements. */
     private int pending;
 
     JournalWalk(long seed, Map<String, Integer> counts, @Nullable StringBuilder trace) {
@@ -63,7 +70,7 @@ final class JournalWalk {
         this.trace = trace;
     }
 
-    /** @throws IllegalStateException with the violated rule in its first line */
+    /** @throws IllegalStateException if a rule is violated; the first line of the message names the rule */
     void run() {
         actors.start(actors.world, 0, () -> {
             try {
@@ -107,7 +114,7 @@ final class JournalWalk {
         say("faults stop");
         await(() -> pending == 0 && instances.stream().allMatch(this::isWell), "a call never ends");
         awaitSettled();
-        say("an operator mends the rollbacks");
+        say("an operator fixes the rollbacks");
         hasFlaws = false;
         await(
                 () -> {
@@ -121,7 +128,7 @@ final class JournalWalk {
                 "an attempt stays open");
         awaitSettled();
         await(() -> !tables.hasSteps(), "steps remain after the retention");
-        // An end that lands after its step was deleted stays forever
+        // An end row that is written after its step was deleted is never removed
         invariants.that(!isCalm || !tables.hasEnds(), "ends remain after the retention", "the end");
     }
 
@@ -147,7 +154,7 @@ final class JournalWalk {
         }
     }
 
-    /** Whether a fault happens now, as one of so many times. */
+    /** Returns whether to inject a fault now, with a probability of one in the given number. */
     boolean strikes(int times) {
         return hasFaults && !isCalm && random.nextInt(times) == 0;
     }
@@ -178,7 +185,7 @@ final class JournalWalk {
         }
     }
 
-    /** A new process takes its place. */
+    /** Kills an instance and replaces it with a new process. */
     void kill(SimulatedInstance instance) {
         say(instance, "is killed");
         count("kills");
@@ -190,7 +197,10 @@ final class JournalWalk {
         return !owner.isEmpty() && instances.stream().anyMatch(instance -> instance.owner.equals(owner));
     }
 
-    /** Lets the database do something after its client has given up. It never takes as long as the retention. */
+    /**
+     * Makes the database execute a statement after its client has given up. The delay is always shorter than the
+     * retention.
+     */
     void later(Runnable action) {
         pending++;
         actors.start(actors.world, upTo(random.nextBoolean() ? LEASE / 10 : 2 * LEASE), () -> {
@@ -235,7 +245,10 @@ final class JournalWalk {
         return String.valueOf(value);
     }
 
-    /** Replaces the random ids: {@code o1/0a/02} is the third step of the tenth attempt of the second owner. */
+    /**
+     * Replaces the random ids with short ones: {@code o1/0a/02} is the third step of the tenth attempt of the second
+     * owner.
+     */
     static String withShortIds(CharSequence trace) {
         Map<String, Integer> owners = new HashMap<>();
         return OWNER.matcher(trace).replaceAll(id -> {

@@ -18,7 +18,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.slf4j.LoggerFactory;
 
-/** {@code -Dwalk.seeds=N} runs more walks than the default, and {@code -Dwalk.seed=N} runs one and prints its trace. */
+/**
+ * {@code -Dwalk.seeds=N} sets the number of walks, and {@code -Dwalk.seed=N} runs a single walk and prints its trace.
+ */
 class JournalWalkTests {
 
     private static final int SEEDS = Integer.getInteger("walk.seeds", 100);

@@ -13,12 +13,18 @@ import java.util.Random;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
-/** The application of an instance: random callers, bodies and rollbacks. A step's name is its argument and its result. */
+/**
+ * The application of an instance, with random callers, bodies and rollbacks. A step's name is used as both its argument
+ * and its result.
+ */
 final class Sagas {
 
     private static final Resource LOCK = Resource.of("stock", "");
 
-    /** The lease is shorter than that of the journal, so the next holder takes over from owners that count as alive. */
+    /**
+     * The lease is shorter than the journal's lease, so the next holder takes over from owners that are still
+     * considered alive.
+     */
     private static final LockOptions LOCK_OPTIONS =
             LockOptions.defaults().withLease(Duration.ofSeconds(4)).withWaitAtMost(Duration.ZERO);
 
@@ -97,7 +103,7 @@ final class Sagas {
         if (step.isLocked && step.outer == null) {
             operation = operation.withLock(LOCK, LOCK_OPTIONS);
         }
-        // The wait for a call of the same executor would block outside of the virtual time
+        // Joining a call on the same executor would block outside of virtual time
         boolean joins = step.operationId != null
                 && random.nextBoolean()
                 && instance.executor.find(step.operationId).isEmpty();
@@ -113,7 +119,7 @@ final class Sagas {
         return result;
     }
 
-    /** The calling code catches every other failure. */
+    /** Executes a step and, like application code, catches about half of the failures. */
     private void tryToExecute(WalkStep step) throws InterruptedException {
         try {
             Object unused = execute(step);
@@ -158,7 +164,7 @@ final class Sagas {
         failSometimes();
     }
 
-    /** A call of a remote system. */
+    /** Simulates a call to a remote system. */
     private void takeEffect(WalkStep step) {
         instance.proceed();
         walk.say(instance, step, "takes effect");

@@ -16,10 +16,10 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/** A process with the shipped executor and the shipped durable operations, whose threads are {@link Actors}. */
+/** A process that runs the production executor and durable operations, with {@link Actors} as its threads. */
 final class SimulatedInstance implements TimeSource, Scheduler, OperationSurroundings.Surrounding {
 
-    /** Lets the shipped code wait in virtual time. It must be installed while a walk runs. */
+    /** Makes the production code wait in virtual time. Must be installed while a walk runs. */
     static final Mutant VIRTUAL_WAITS = Mutant.of(
                     JournalContext.class,
                     "void sleep(Duration pause) throws InterruptedException {",
@@ -29,7 +29,7 @@ final class SimulatedInstance implements TimeSource, Scheduler, OperationSurroun
                     "boolean awaitLeft(String attempt, Duration timeout) throws InterruptedException {",
                     "$0 if (context.scheduler() instanceof SimulatedInstance it) return it.await(atWork.get(attempt), timeout);");
 
-    /** Ends the threads of a dead process. They can no longer change anything. */
+    /** Terminates the threads of a dead process, so that they can no longer change anything. */
     static final class KilledException extends RuntimeException {
 
         private static final long serialVersionUID = 1L;
@@ -46,7 +46,7 @@ final class SimulatedInstance implements TimeSource, Scheduler, OperationSurroun
     final DurableOperations durable;
     final Sagas sagas;
 
-    /** Its id in the journal, from its first renewal on. */
+    /** The instance's id in the journal, known after its first renewal. */
     String owner = "";
 
     long disconnectedUntil;
@@ -106,7 +106,10 @@ final class SimulatedInstance implements TimeSource, Scheduler, OperationSurroun
         return locks;
     }
 
-    /** A call that needs an id or a lock blocks until a worker has undone an earlier one. So it does that itself, outside of its transaction. */
+    /**
+     * A call that needs an id or a lock would block until a worker has undone an earlier call. The calling task
+     * therefore runs that work itself, outside its transaction.
+     */
     private void execute(Runnable task) {
         Class<?> origin = task.getClass().getNestHost();
         if (origin != Recovery.class && origin != LockGuard.class
@@ -121,7 +124,7 @@ final class SimulatedInstance implements TimeSource, Scheduler, OperationSurroun
         transaction.set(callers);
     }
 
-    /** The executor blocks until the pause before a retry is over. So that time passes here. */
+    /** The executor blocks for the duration of a retry delay, so that time is advanced directly in this method. */
     @Override
     public Scheduled at(long nanos, Runnable task) {
         if (task.getClass().getNestHost().getSimpleName().equals("CallRunner")) {
@@ -150,7 +153,7 @@ final class SimulatedInstance implements TimeSource, Scheduler, OperationSurroun
         return future == null || future.isDone();
     }
 
-    /** The point between two actions of a task, where time passes and the process may be paused or killed. */
+    /** Marks a point between two actions of a task, at which time passes and the process may be paused or killed. */
     void proceed() {
         ensureAlive();
         if (walk.strikes(100)) {

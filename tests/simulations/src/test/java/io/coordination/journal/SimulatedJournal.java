@@ -9,10 +9,10 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The connection of one instance to the tables. Calls take time, fail, or land after they have failed. */
+/** One instance's connection to the tables. Calls take time, and may fail or take effect after they have failed. */
 record SimulatedJournal(JournalWalk walk, SimulatedInstance instance) implements Journal {
 
-    /** Has no stack trace, as walks throw thousands. */
+    /** Has no stack trace, because a walk throws thousands of these exceptions. */
     static final class NoAnswerException extends RuntimeException {
 
         private static final long serialVersionUID = 1L;
@@ -22,12 +22,14 @@ record SimulatedJournal(JournalWalk walk, SimulatedInstance instance) implements
         }
     }
 
-    /** Other tasks run before and after the statement, and a fault may strike there. */
+    /** Runs a statement. Other tasks may run and faults may occur both before and after it. */
     <T> T call(String name, Object subject, Supplier<T> statement) {
         return call(name, subject, 20, statement);
     }
 
-    /** For a call that may decide a success. Most rules matter only there, so it meets more faults. */
+    /**
+     * Runs a statement that may decide a success. Most rules matter only for such calls, so more faults are injected.
+     */
     <T> T decide(String name, Object subject, Supplier<T> statement) {
         instance.ensureAlive();
         if (walk.strikes(20)) {
@@ -74,7 +76,10 @@ record SimulatedJournal(JournalWalk walk, SimulatedInstance instance) implements
         }
     }
 
-    /** Most calls are polls. They are quick and untraced, unless the instance is disconnected. */
+    /**
+     * Runs a poll. Most calls are polls, so they take no time and are not traced. They fail only if the instance is
+     * disconnected.
+     */
     private <T> T poll(Supplier<T> statement) {
         instance.ensureAlive();
         if (instance.isDisconnected()) {
@@ -139,7 +144,7 @@ record SimulatedJournal(JournalWalk walk, SimulatedInstance instance) implements
 
     @Override
     public List<String> attemptsUnder(Collection<Resource> locks) {
-        return call("look under", locks, () -> walk.tables.attemptsUnder(locks));
+        return call("find under locks", locks, () -> walk.tables.attemptsUnder(locks));
     }
 
     /** One page is enough for a walk. */

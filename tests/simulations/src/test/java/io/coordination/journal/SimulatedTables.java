@@ -14,7 +14,10 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The tables of the journal. Each method is one transaction. Rows keep the order of their insertion, as their ids are random. */
+/**
+ * The tables of the journal. Each method is one transaction. Rows are kept in insertion order, because their ids are
+ * random.
+ */
 final class SimulatedTables {
 
     private static final class Row {
@@ -209,7 +212,7 @@ final class SimulatedTables {
         return deleteAll(row -> row.progress.state() == Progress.State.CLOSED && row.dueAt < time.now());
     }
 
-    /** Returns whether more are left. */
+    /** Deletes the matching rows and returns whether any are left. */
     private boolean deleteAll(Predicate<Row> which) {
         ids(which).toList().forEach(this::delete);
         return false;

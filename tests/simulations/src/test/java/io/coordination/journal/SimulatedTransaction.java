@@ -8,7 +8,7 @@ import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A transaction of the application, which calls its checks and listeners in the order of the starter. */
+/** An application transaction that calls its checks and listeners in the same order as the starter. */
 final class SimulatedTransaction implements Journal.Transaction {
 
     private final JournalWalk walk;
@@ -52,7 +52,7 @@ final class SimulatedTransaction implements Journal.Transaction {
             }
             if (answer == Commit.UNANSWERED) {
                 walk.count("unknown commits");
-                // Usually after a late commit
+                // Roll back later than a late commit would usually arrive
                 walk.later(() -> walk.later(this::rollBack));
             } else if (instance.isDisconnected()) {
                 walk.later(this::rollBack);
@@ -90,7 +90,7 @@ final class SimulatedTransaction implements Journal.Transaction {
         return canWrite;
     }
 
-    /** A failure ends only the statement, as on MariaDB. */
+    /** As on MariaDB, a failure aborts only the statement. */
     @Override
     public boolean end(End end) {
         return instance.journal.decide("end in transaction", end, () -> !isOver && walk.tables.endIn(this, end));

@@ -6,9 +6,10 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores one text, and marks it when it is read. So a rollback knows that it belongs to a recovery. All calls have the same fingerprint.
+ * Stores a single string and marks it when it is read, so that a rollback can tell that it is part of a recovery. All
+ * calls have the same fingerprint.
  *
- * @param fails whether a value cannot be read now, as in another version of the application
+ * @param fails whether reading a value should currently fail, as it might in another version of the application
  */
 record StoredText(BooleanSupplier fails) implements ValueCodec {
 

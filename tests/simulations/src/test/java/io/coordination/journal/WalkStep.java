@@ -2,7 +2,7 @@ package io.coordination.journal;
 
 import org.jspecify.annotations.Nullable;
 
-/** One call of an operation, as the world outside of the journal sees it. */
+/** One call of an operation, as observed from outside the journal. */
 final class WalkStep {
 
     enum Kind {
@@ -12,7 +12,7 @@ final class WalkStep {
         PLAIN
     }
 
-    /** A flaw of the rollback, which lasts until an operator comes. */
+    /** A defect in the rollback, which persists until an operator fixes it. */
     enum Flaw {
         NONE,
         FAILS,
@@ -26,16 +26,16 @@ final class WalkStep {
     final @Nullable String operationId;
     final Flaw flaw;
 
-    /** Its id in the journal; empty until its body has begun. */
+    /** The step's id in the journal, or empty until its body has started. */
     String id = "";
 
-    /** Its id in the journal, for a body that does not ask for it. */
+    /** The id under which the step was written, for a body that does not request its attempt id. */
     String writtenId = "";
 
-    /** A late effect is not undone, as the rollback would undo a later call with the same operation id. */
+    /** Whether a late effect is not undone, because the rollback would undo a later call with the same operation id. */
     boolean isLeftOut;
 
-    /** The last run of its body has returned, and so has its call. */
+    /** Whether the last run of the body and the call itself have returned. */
     boolean hasReturned;
 
     boolean usesAttemptId;
@@ -44,13 +44,13 @@ final class WalkStep {
     long keptAt;
     int effects;
 
-    /** How many effects it had when its last successful rollback began; -1 if there was none. */
+    /** The number of effects when the last successful rollback started, or -1 if there was none. */
     int undoneEffects = -1;
 
     int rollbacks;
     int recoveries;
 
-    /** The instance in which its rollback runs now. */
+    /** The instance that is currently running the step's rollback. */
     @Nullable
     SimulatedInstance undoneBy;
 
@@ -77,7 +77,7 @@ final class WalkStep {
         return Intent.attemptOf(id);
     }
 
-    /** Whether it and the nested steps around it have returned. */
+    /** Whether this step and all enclosing nested steps have returned. */
     boolean counts() {
         return outer == null || hasReturned && outer.counts();
     }

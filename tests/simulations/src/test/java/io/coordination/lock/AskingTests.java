@@ -6,7 +6,7 @@ import io.coordination.ProcessId;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** Scripts for those who wait: when the store is asked, and what they are told. */
+/** Scripted tests for waiters: when requests are sent to the store, and how the waiters are notified. */
 class AskingTests extends LockScript {
 
     private static final LockOptions PATIENT = OPTIONS.withWaitAtMost(Duration.ofMinutes(5));
@@ -128,7 +128,7 @@ class AskingTests extends LockScript {
         busy(theOnly(Effect.Ask.class).request(), Duration.ofSeconds(20));
         millis += OPTIONS.retryInterval().toMillis();
         lock.releaseAnswered(released, new ReleaseAnswer.Released(), now());
-        assertThat(all(Effect.Ask.class)).as("after an answer that is doubled").isEmpty();
+        assertThat(all(Effect.Ask.class)).as("after a duplicate response").isEmpty();
     }
 
     @Test

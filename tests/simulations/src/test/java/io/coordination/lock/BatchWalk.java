@@ -23,8 +23,9 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
- * Two processes use several locks, each through its {@link CallQueue}. The store runs their batches late, fails them as a whole or in part, before or after the work, and answers
- * some requests after the rest of their batch. One seed decides all. A tick is 25 milliseconds.
+ * Two processes use several locks, each through its own {@link CallQueue}. The store runs their batches late, fails
+ * them completely or partially, either before or after doing the work, and answers some requests later than the rest of
+ * their batch. The walk is fully determined by its seed. A tick is 25 milliseconds.
  */
 final class BatchWalk {
 
@@ -46,7 +47,7 @@ final class BatchWalk {
     private final Map<Resource, Long> lastTokens = new HashMap<>();
     private final List<Instance> instances = List.of(new Instance("a"), new Instance("b"));
 
-    /** What the store and the network have yet to do. */
+    /** The pending actions of the store and the network. */
     private final List<Runnable> underWay = new ArrayList<>();
 
     private long tick = 1_000;
@@ -89,7 +90,7 @@ final class BatchWalk {
             instances.forEach(instance -> SEATS.forEach(instance::close));
             pass(1);
         }
-        require(instances.stream().allMatch(Instance::isIdle), "calls are left after healing");
+        require(instances.stream().allMatch(Instance::isIdle), "calls are still pending after healing");
     }
 
     private void deliver() {
@@ -131,15 +132,15 @@ final class BatchWalk {
         private final Map<Resource, ResourceLock> locks = new LinkedHashMap<>();
         private final Map<Resource, Grant> held = new HashMap<>();
 
-        /** The acquisitions and releases that are sent and not answered. */
+        /** The acquisitions and releases that have been sent but not answered. */
         private final Set<Resource> inFlight = new HashSet<>();
 
         private final List<Batch> batches = new ArrayList<>();
 
-        /** Since when a renewal of each ticket waits to be sent. */
+        /** For each ticket, the time since which its renewal has been waiting to be sent. */
         private final Map<Ticket, Long> unsentRenewals = new HashMap<>();
 
-        /** The deadline of each caller that has no answer. */
+        /** The deadline of each caller that has not received an answer. */
         private final Map<Object, Long> unanswered = new HashMap<>();
 
         Instance(String name) {
@@ -201,19 +202,19 @@ final class BatchWalk {
             count(batch.calls().size() > 1 ? "batches" : "single calls");
             require(
                     batch.calls().size() <= LIMITS.batchSize() && batches.size() <= LIMITS.batches() + 1,
-                    "too much is sent at once");
+                    "a batch limit is exceeded");
             for (StoreCall call : batch.calls()) {
                 if (call.kind == Kind.RENEW) {
                     require(unsentRenewals.remove(call.ticket) != null, "a lease had two renewals waiting");
                 } else {
-                    require(inFlight.add(call.resource), "two calls for one lock are under way");
+                    require(inFlight.add(call.resource), "two calls for one lock are in flight");
                 }
             }
             if (batch.kind() == Kind.ACQUIRE) {
                 long overdue = now().nanos() - OPTIONS.lease().toNanos() / 12;
                 require(
                         unsentRenewals.values().stream().allMatch(since -> since > overdue),
-                        "a new lock goes before an overdue renewal");
+                        "a new lock is sent before an overdue renewal");
             }
         }
 
@@ -271,7 +272,7 @@ final class BatchWalk {
                         "a successful renewal does not count");
             } else if (answer instanceof AcquireAnswer.Granted) {
                 count(isLate ? "late grants" : "grants");
-                require(!replies.isEmpty(), "a grant is kept from the manager");
+                require(!replies.isEmpty(), "a grant is withheld from the manager");
             }
         }
 
@@ -341,7 +342,7 @@ final class BatchWalk {
                 count("rejections");
                 call.latestCaller().reply.accept(StoreCall.unknown(call.kind, failure));
             }
-            require(queue.size() - unsentRenewals.size() <= LIMITS.waiting(), "the queue is beyond its bound");
+            require(queue.size() - unsentRenewals.size() <= LIMITS.waiting(), "the queue exceeds its limit");
         }
 
         private void give(Grant grant) {
@@ -351,7 +352,7 @@ final class BatchWalk {
                 require(other == null || other.isOver() || other.tenure.isOver(now()), "two holders");
             }
             Long last = lastTokens.put(seat, grant.token().value());
-            require(last == null || last < grant.token().value(), "a token does not rise");
+            require(last == null || last < grant.token().value(), "a token does not increase");
             held.put(seat, grant);
         }
     }

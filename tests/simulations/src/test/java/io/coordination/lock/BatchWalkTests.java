@@ -14,7 +14,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Batches that fail in part, time out or are answered late, and each rule of the queue weakened on purpose. */
+/**
+ * Tests batches that fail partially, time out or are answered late, and verifies that weakening any rule of the queue
+ * is detected.
+ */
 class BatchWalkTests {
 
     private static final int SEEDS = Integer.getInteger("walk.seeds", 200);
@@ -60,10 +63,10 @@ class BatchWalkTests {
                         Mutant.of(CallQueue.class, "Granted || isOutcomeOfRenewal(answer)", "Granted")),
                 new Mutation(
                         "a late grant is dropped",
-                        "a grant is kept.*",
+                        "a grant is withheld.*",
                         Mutant.of(CallQueue.class, "answer instanceof AcquireAnswer.Granted ||", "")),
                 new Mutation(
-                        "a late failure is told",
+                        "a late failure is reported",
                         "a caller is answered twice",
                         Mutant.of(CallQueue.class, "countsLate &&", "")),
                 new Mutation(
@@ -78,11 +81,11 @@ class BatchWalkTests {
                                 "callers.add(call.latestCaller());",
                                 "if (call.kind != Kind.RENEW) $0")),
                 new Mutation(
-                        "new locks go before overdue renewals",
-                        "a new lock goes before.*",
+                        "new locks are sent before overdue renewals",
+                        "a new lock is sent before.*",
                         Mutant.of(CallQueue.class, "renewals.areBehind(now) ||", "")),
                 new Mutation(
-                        "other calls take the place of renewals",
+                        "other calls displace renewals",
                         "renewals wait for other calls",
                         Mutant.of(CallQueue.class, "otherBatches >= limits.batches()", "false")),
                 new Mutation(
@@ -94,8 +97,8 @@ class BatchWalkTests {
                         "a release is confirmed.*",
                         Mutant.of(Releases.class, "release.confirmation, isReleased", "release.confirmation, true")),
                 new Mutation(
-                        "the queue has no bound",
-                        "the queue is beyond.*",
+                        "the queue has no limit",
+                        "the queue exceeds.*",
                         Mutant.of(CallQueue.class, "unfinished >= limits.waiting()", "false")));
     }
 }

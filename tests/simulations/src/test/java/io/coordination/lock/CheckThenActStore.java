@@ -8,8 +8,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
- * A store with the fault that {@link LocalLeaseStore} avoids: it looks first and acts then. Right for one thread; two that look
- * at the same time both get the lease.
+ * A store with the check-then-act race that {@link LocalLeaseStore} avoids. It is correct for a single thread, but two
+ * threads that check at the same time both get the lease.
  */
 final class CheckThenActStore implements LeaseStore, WakeUps {
 

@@ -9,9 +9,9 @@ import org.jetbrains.lincheck.datastructures.Options;
 import org.jetbrains.lincheck.datastructures.StressOptions;
 
 /**
- * Runs random scenarios of a subject on several threads and looks for a sequence of the calls that explains what they
- * returned. {@code -Dlincheck.iterations=N} runs N scenarios each in place of the few of the default build, {@code
- * -Dlincheck.invocations=N} runs each scenario N times.
+ * Runs random scenarios of a subject on several threads, and searches for a sequential order of the calls that explains
+ * their results. {@code -Dlincheck.iterations=N} runs N scenarios per check instead of the few in the default build,
+ * and {@code -Dlincheck.invocations=N} runs each scenario N times.
  */
 public final class ConcurrencyCheck {
 
@@ -19,9 +19,9 @@ public final class ConcurrencyCheck {
     private static final int INVOCATIONS = Integer.getInteger("lincheck.invocations", 0);
 
     /**
-     * Between whose steps threads are not switched when models are checked: the log, the clock of the subjects, and values.
-     * What happens between two accesses to an immutable object tells nobody anything; leaving them out is what makes the check
-     * affordable.
+     * The classes within which model checking does not switch threads: logging, the subjects' clock, and value types. A
+     * switch between two accesses to an immutable object cannot reveal anything, and omitting these switches makes the
+     * check affordable.
      */
     private static final Set<Class<?>> VALUES = Set.of(
             Resource.class,
@@ -36,12 +36,15 @@ public final class ConcurrencyCheck {
 
     private ConcurrencyCheck() {}
 
-    /** Real threads: what the memory model and the scheduler of this machine let happen. */
+    /** Uses real threads, which produce the interleavings that the memory model and this machine's scheduler allow. */
     public static void stress(Class<?> subject, Class<?> specification, int iterations) {
         check(new StressOptions(), subject, specification, iterations, 60);
     }
 
-    /** One thread at a time, switched at every access to shared memory: other interleavings in every run of a scenario. */
+    /**
+     * Runs one thread at a time and may switch at every access to shared memory, so each run of a scenario explores a
+     * different interleaving.
+     */
     static void modelCheck(Class<?> subject, Class<?> specification, int iterations) {
         ModelCheckingOptions options = new ModelCheckingOptions();
         options.addGuarantee(ManagedStrategyGuaranteeKt.forClasses(ConcurrencyCheck::isIgnored)
@@ -52,7 +55,7 @@ public final class ConcurrencyCheck {
 
     private static void check(
             Options<?, ?> options, Class<?> subject, Class<?> specification, int iterations, int invocations) {
-        // More threads than a small machine has processors: otherwise Lincheck spins while it waits.
+        // Use more threads than a small machine has processors, because Lincheck would otherwise spin while waiting
         options.threads(3);
         options.actorsPerThread(2);
         options.actorsBefore(0);

@@ -20,9 +20,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Real threads block for locks. Time stands still, so no wait ends by its timeout. */
+/** Real threads block on locks. Time stands still, so no wait ends with a timeout. */
 @Timeout(60)
-@SuppressWarnings("try") // leases and frames are only closed
+@SuppressWarnings("try") // Leases and frames are declared only to be closed
 class DeadlockTests {
 
     private static final Resource A = account(0);
@@ -172,13 +172,13 @@ class DeadlockTests {
         assertThat(caller.outcome()).isEqualTo("done");
     }
 
-    /** An annotated method that returns a stage leaves its lease like this. */
+    /** An annotated method that returns a stage leaves its lease in this state. */
     @Test
     void aLeaseThatOutlivesItsFrameDoesNotBelongToTheThread() throws Exception {
         Lease obstacle = locks.acquireAsync(account(2), OPTIONS).join();
         assertNoDeadlock(lease -> {
             try (LeaseFrame frame = lease.enter()) {
-                // The wait for the obstacle publishes the frame
+                // Waiting for the blocking lease publishes the frame
                 Thread waiting = Thread.currentThread();
                 new Caller("remover", () -> {
                     while (waiting.getState() != Thread.State.WAITING) {
@@ -203,7 +203,7 @@ class DeadlockTests {
         });
     }
 
-    /** One thread gets a handle on A, which the test closes, and then waits for B. The holder of B waits for A. */
+    /** One thread acquires a handle on A, which the test closes, and then waits for B. The holder of B waits for A. */
     private void assertNoDeadlock(LockedBody<String, Exception> thenTakesB) {
         CompletableFuture<Lease> passed = new CompletableFuture<>();
         CompletableFuture<Void> go = new CompletableFuture<>();
@@ -284,7 +284,7 @@ class DeadlockTests {
             }
         }
 
-        /** The result or the exception. */
+        /** Returns the result or the exception. */
         Object outcome() {
             try {
                 return task.get();
