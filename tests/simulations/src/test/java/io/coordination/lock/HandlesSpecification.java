@@ -1,6 +1,6 @@
 package io.coordination.lock;
 
-/** Which of three handles are open, for one thread. */
+/** The sequential specification of which of three handles are open. */
 public class HandlesSpecification {
 
     private final boolean[] closed = new boolean[3];

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Scripts for a lease that is held: its deadline, its renewal, its maximum hold. */
+/** Scripted tests for a held lease: its deadline, renewal and maximum hold. */
 class HeldLeaseTests extends LockScript {
 
     private static final ReleaseAnswer RELEASED = new ReleaseAnswer.Released();
@@ -146,7 +146,7 @@ class HeldLeaseTests extends LockScript {
         millis = Duration.ofNanos(lock.due()).toMillis() + 1;
         lock.tick(now());
         LeaseRequest renewal = theOnly(Effect.Renew.class).request();
-        assertThat(effects).as("the first renewal is no news").isEmpty();
+        assertThat(effects).as("the first renewal is not reported").isEmpty();
 
         Throwable cause = new IllegalStateException("down");
         lock.renewalAnswered(renewal, new RenewAnswer.Unknown(cause), now());
@@ -156,10 +156,10 @@ class HeldLeaseTests extends LockScript {
         millis += LEASE.toMillis() / 12;
         lock.tick(now());
         renewal = theOnly(Effect.Renew.class).request();
-        assertThat(effects).as("nothing new has failed").isEmpty();
+        assertThat(effects).as("no further failure has occurred").isEmpty();
         millis += LEASE.toMillis() / 12;
         lock.tick(now());
-        assertThat(theOnly(Effect.AtRisk.class).cause()).as("no answer").isNull();
+        assertThat(theOnly(Effect.AtRisk.class).cause()).as("a missing response has no cause").isNull();
 
         lock.renewalAnswered(renewal, new RenewAnswer.Renewed(renewal.sentAt(), false), now());
         assertThat(grant.state()).isEqualTo(LeaseState.HELD);
@@ -218,7 +218,7 @@ class HeldLeaseTests extends LockScript {
         assertThat(grant.closeHandle()).isFalse();
         assertThat(grant.closeHandle()).isTrue();
         assertThat(grant.openHandle()).isFalse();
-        assertThat(grant.openHandle()).as("a refusal opens nothing either").isFalse();
+        assertThat(grant.openHandle()).as("a failed attempt does not open a handle").isFalse();
     }
 
     private Tenure tenure(long micros, boolean othersMayWait) {
@@ -240,7 +240,7 @@ class HeldLeaseTests extends LockScript {
         return new Waiter(grant.waiter.resource, OPTIONS, HOLDER, UNKNOWN_TICKET, now);
     }
 
-    /** One thing that can happen to a lock. */
+    /** One event that can happen to a lock. */
     interface Step {
         void take(ResourceLock lock, Grant grant, Moment now);
     }

@@ -5,7 +5,7 @@ import io.coordination.test.FaultyStore.Fault;
 import io.coordination.test.VirtualTime;
 import java.time.Duration;
 
-/** Two instances on one store, in virtual time. The connection of the first can fail. */
+/** Two instances on one store, in virtual time. The connection of the first instance can fail. */
 class HoldScript {
 
     static final Resource JOB = Resource.named("job");
@@ -42,7 +42,7 @@ class HoldScript {
         connection.onRelease(fault);
     }
 
-    /** Cuts the first instance off, and lets its ordinary leases expire. */
+    /** Disconnects the first instance, and lets its ordinary leases expire. */
     final void crash() {
         setConnection(Fault.SILENT);
         time.advance(LEASE.plusSeconds(1));

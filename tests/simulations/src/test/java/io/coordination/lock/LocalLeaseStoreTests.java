@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** What the store in this JVM does beyond the contract: its reservations, and what it forgets. */
+/** Tests the behavior of the in-JVM store beyond the contract: its reservations, and the eviction of records. */
 class LocalLeaseStoreTests {
 
     private static final Duration LEASE = Duration.ofSeconds(2);
@@ -32,7 +32,7 @@ class LocalLeaseStoreTests {
 
         release(HOLDER);
         time.advance(Duration.ofMillis(100));
-        assertThat(acquire(LATER)).as("kept for the earlier one").isEqualTo(busyFor(RESERVATION.minusMillis(100)));
+        assertThat(acquire(LATER)).as("reserved for the earlier waiter").isEqualTo(busyFor(RESERVATION.minusMillis(100)));
     }
 
     @Test
@@ -42,7 +42,7 @@ class LocalLeaseStoreTests {
         acquire(LATER);
         time.advance(LEASE);
         assertThat(acquire(LATER))
-                .as("its lease is over, the earlier one may come")
+                .as("the lease has expired, but is reserved for the earlier waiter")
                 .isEqualTo(busyFor(RESERVATION));
         time.advance(RESERVATION);
         assertThat(acquire(LATER)).isInstanceOf(AcquireAnswer.Granted.class);
@@ -59,7 +59,7 @@ class LocalLeaseStoreTests {
         time.advance(Duration.ofMillis(1));
         release(HOLDER);
         assertThat(acquire(LATER))
-                .as("one that is doubled prolongs nothing")
+                .as("a duplicate release does not extend the reservation")
                 .isEqualTo(busyFor(RESERVATION.minusMillis(1)));
     }
 
@@ -127,11 +127,11 @@ class LocalLeaseStoreTests {
             acquire(Resource.of("other", Integer.toString(i)), HOLDER);
             release(Resource.of("other", Integer.toString(i)), HOLDER);
         }
-        assertThat(store.size()).as("up to its limit it forgets nothing").isEqualTo(4);
+        assertThat(store.size()).as("nothing is evicted up to the limit").isEqualTo(4);
 
         acquire(SEAT, HOLDER);
 
-        assertThat(store.size()).as("held, awaited and the new one").isEqualTo(3);
+        assertThat(store.size()).as("the held, the awaited and the new resource").isEqualTo(3);
         assertThat(acquire(held, LATER)).isInstanceOf(AcquireAnswer.Busy.class);
         assertThat(acquire(awaited, LATER)).isInstanceOf(AcquireAnswer.Busy.class);
         assertThat(acquire(awaited, EARLIER)).isInstanceOf(AcquireAnswer.Granted.class);
@@ -152,7 +152,7 @@ class LocalLeaseStoreTests {
         assertThat(store.size()).isEqualTo(1);
     }
 
-    // ---- words
+    // ---- helpers
 
     private AcquireAnswer acquire(Ticket ticket) {
         return acquire(SEAT, ticket);

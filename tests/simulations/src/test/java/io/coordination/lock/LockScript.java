@@ -9,7 +9,10 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
 
-/** The words in which scripts for one {@link ResourceLock} are written: its clock, what it is told, and what it asks for. */
+/**
+ * Base class for scripted tests of one {@link ResourceLock}. Provides its clock, the events that it receives, and the
+ * effects that it requests.
+ */
 class LockScript {
 
     static final Duration LEASE = Duration.ofSeconds(30);
@@ -46,7 +49,9 @@ class LockScript {
         return effects.stream().filter(kind::isInstance).map(kind::cast).toList();
     }
 
-    /** Takes it out, so that the next one is the only one again. */
+    /**
+     * Asserts that there is exactly one effect of this kind, and removes it so that the next one is again the only one.
+     */
     final <E extends Effect> E theOnly(Class<E> kind) {
         List<E> found = all(kind);
         assertThat(found).as("%s among %s", kind.getSimpleName(), effects).hasSize(1);

@@ -14,15 +14,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The rules of locks under random interleavings, and each rule weakened on purpose. {@code -Dwalk.seed=N} runs one seed and
- * prints its trace; {@code -Dwalk.seeds=N} runs more than the default.
+ * Checks the locking rules under random interleavings, and checks that weakening any rule is detected.
+ * {@code -Dwalk.seed=N} runs one seed and prints its trace; {@code -Dwalk.seeds=N} runs more seeds than the default.
  */
 class LockWalkTests {
 
-    /** At least three times as many as it takes to notice any weakened rule. */
+    /** At least three times the number of seeds needed to detect any weakened rule. */
     private static final int SEEDS = Integer.getInteger("walk.seeds", 500);
 
-    /** Two leases at once show themselves as such, or by the tokens that come of them. */
+    /** Two overlapping leases are detected either directly or through their tokens. */
     private static final String OVERLAP = "two holders.*|.*does not rise";
 
     @Test
@@ -86,11 +86,11 @@ class LockWalkTests {
                         OVERLAP,
                         Mutant.of(Tenure.class, "granted.countsFrom()", "now")),
                 new Mutation(
-                        "a renewal that comes after the deadline revives the lease",
+                        "a renewal that arrives after the deadline revives the lease",
                         ".*was revived.*",
                         Mutant.of(ResourceLock.class, "grant.tenure.isOver(now)", "false")),
                 new Mutation(
-                        "the holder counts on more than its lease",
+                        "the holder relies on more than its lease",
                         OVERLAP,
                         Mutant.of(
                                 Tenure.class,
@@ -101,7 +101,7 @@ class LockWalkTests {
                         ".*does not rise",
                         Mutant.of(Tenure.class, "(base, handOver)", "(base, 0)")),
                 new Mutation(
-                        "the last to come is served first",
+                        "the last waiter is served first",
                         ".*serves a later waiter.*",
                         Mutant.of(ResourceLock.class, "remove(), current", "removeLast(), current")),
                 new Mutation(
@@ -109,11 +109,11 @@ class LockWalkTests {
                         ".*beyond the end.*",
                         Mutant.of(ResourceLock.class, "refuseThoseOutOfTime(now);", "")),
                 new Mutation(
-                        "a waiter that gives up leaves its grant standing",
+                        "a waiter that gives up keeps its grant",
                         ".*keeps a grant.*",
                         Mutant.of(ResourceLock.class, "grant.waiter == waiter", "false")),
                 new Mutation(
-                        "the store grants what another holds",
+                        "the store grants a lease that is already held",
                         OVERLAP,
                         Mutant.of(LocalRecord.class, "return owner == null", "return true")),
                 new Mutation(
@@ -121,15 +121,15 @@ class LockWalkTests {
                         OVERLAP,
                         Mutant.of(LocalRecord.class, "forgotten || !isFree()", "forgotten")),
                 new Mutation(
-                        "a release matches whoever holds",
+                        "a release matches any holder",
                         OVERLAP,
                         Mutant.of(LocalRecord.class, "ticket.equals(owner)", "owner != null")),
                 new Mutation(
-                        "the store forgets a lease before its end",
+                        "the store drops a lease before it expires",
                         OVERLAP,
                         Mutant.of(LocalRecord.class, "lease.toNanos()", "$0 / 2")),
                 new Mutation(
-                        "a base is used again",
+                        "a base is reused",
                         ".*does not rise",
                         Mutant.of(LocalRecord.class, "bases.next(now.micros())", "1_700_000_000_000_000L")));
     }

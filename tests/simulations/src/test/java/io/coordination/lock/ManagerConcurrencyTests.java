@@ -6,7 +6,7 @@ import org.jetbrains.lincheck.LincheckAssertionError;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The manager does for several threads what it does for one. */
+/** Verifies that the manager behaves under concurrent calls as it does under sequential calls. */
 @Tag("system")
 class ManagerConcurrencyTests {
 
@@ -30,7 +30,7 @@ class ManagerConcurrencyTests {
         ConcurrencyCheck.stress(ShutDownSubject.class, ShutDownSpecification.class, 10);
     }
 
-    /** Over a store that may grant twice: what these checks are worth. */
+    /** Uses a store that may grant a lease twice, to show that these checks detect the fault. */
     @Test
     void twoHoldersAreFoundOut() {
         assertThatThrownBy(() -> ConcurrencyCheck.stress(FaultyWaitingSubject.class, WaitingSpecification.class, 200))

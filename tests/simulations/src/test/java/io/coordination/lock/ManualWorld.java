@@ -7,13 +7,13 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * What the managers under a {@link ConcurrencyCheck} live in: no thread but those of the check, a clock that moves on by a
- * nanosecond with every look at it, and a timer that never rings. Whatever has to happen happens without the timer, or the
- * check sees a deadlock.
+ * The environment of the managers in a {@link ConcurrencyCheck}. It has no threads except those of the check, a clock
+ * that advances by one nanosecond with every reading, and a timer that never fires. All progress must happen without
+ * the timer, or the check reports a deadlock.
  */
 final class ManualWorld implements TimeSource, Scheduler {
 
-    /** Waits for longer than any check takes, and asks again at every wake-up. */
+    /** Waits longer than any check takes, and retries on every wake-up. */
     static final LockOptions WAITING =
             LockOptions.defaults().withWaitAtMost(Duration.ofHours(1)).withRetryInterval(Duration.ofNanos(1));
 

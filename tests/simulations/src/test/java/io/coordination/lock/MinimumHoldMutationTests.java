@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Weakens each rule of a stored minimum hold. A script of {@link MinimumHoldTests} is the witness. */
+/** Weakens each rule of a stored minimum hold. A test from {@link MinimumHoldTests} serves as the witness. */
 @Tag("mutations")
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class MinimumHoldMutationTests {
@@ -47,7 +47,7 @@ class MinimumHoldMutationTests {
                         MinimumHoldTests::aGrantThatTheGuardRefusesHasNoHold,
                         "no work was done"),
                 mutation(
-                        "a failed write is not repeated",
+                        "a failed write is not retried",
                         Mutant.of(StoredHold.class, "/ 12", "* 12"),
                         MinimumHoldTests::aFailedWriteIsReportedAndRepeated,
                         "repeated"),
@@ -82,12 +82,12 @@ class MinimumHoldMutationTests {
                         MinimumHoldTests::aRevokedHoldIsReleasedAlsoAfterALongOutage,
                         "released"),
                 mutation(
-                        "a release is repeated for one lease only",
+                        "a release is retried for only one lease length",
                         Mutant.of(Releases.class, "Math.max(now.nanos(), holdEnds)", "now.nanos()"),
                         MinimumHoldTests::aRevokedHoldIsReleasedAlsoAfterALongOutage,
                         "released"),
                 mutation(
-                        "later releases displace that of a hold",
+                        "later releases displace the release of a hold",
                         Mutant.of(Releases.class, "Collections.min", "Collections.max"),
                         MinimumHoldTests::aRevokedHoldIsReleasedAlsoAfterALongOutage,
                         "released"),
@@ -102,18 +102,22 @@ class MinimumHoldMutationTests {
                         MinimumHoldTests::aWallClockThatJumpsAheadDoesNotEndTheHold,
                         "the store decides"),
                 mutation(
-                        "a suspended machine prolongs its hold",
+                        "a suspended machine extends its hold",
                         Mutant.of(StoredHold.class, "now.nanosSince(since)", "now.nanos() - since.nanos()"),
                         MinimumHoldTests::aWallClockThatJumpsAheadDoesNotEndTheHold,
                         "the store is asked"),
                 mutation(
-                        "no store shortens a lease",
+                        "the store is assumed never to shorten a lease",
                         Mutant.of(StoredHold.class, "confirmedUntil = 0;", ""),
                         MinimumHoldTests::aStoreWhoseRenewalsShortenALeaseKeepsTheHoldAfterTheWork,
                         "written again"));
     }
 
-    /** @param assertion the description of the assertion that must fail */
+    /**
+     * Returns the arguments for one mutation.
+     *
+     * @param assertion the description of the assertion that must fail
+     */
     private static Arguments mutation(
             String rule, Mutant mutant, Consumer<MinimumHoldTests> witness, String assertion) {
         return Arguments.of(new Mutation(rule, "\\[" + assertion + "].*", mutant), witness);

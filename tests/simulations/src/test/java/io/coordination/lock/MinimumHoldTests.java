@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** {@link MinimumHoldMutationTests} matches the descriptions of the assertions. */
+/** Tests minimum holds. {@link MinimumHoldMutationTests} depends on the descriptions of these assertions. */
 @Timeout(60)
 class MinimumHoldTests extends HoldScript {
 
@@ -170,7 +170,7 @@ class MinimumHoldTests extends HoldScript {
         CompletableFuture<Lease> waiter = there.acquireAsync(JOB, WAITING);
         setConnection(Fault.REQUEST_LOST);
         assertThat(here.revoke(JOB)).isPresent();
-        // Each failed attempt leaves another release to repeat
+        // Each failed attempt adds another release to retry
         for (int i = 0; i < 20; i++) {
             assertThat(isFree(here, JOB, ONCE)).isFalse();
         }

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.LoggerFactory;
 
-/** Voters keep a lease for its own length, and at most for their grant. */
+/** Voters keep a lease only for its own length, and at most for their maximum grant. */
 @Timeout(60)
 class MinimumHoldWithVotersTests {
 
@@ -99,7 +99,7 @@ class MinimumHoldWithVotersTests {
                         line -> assertThat(line).contains("job", "PT1M"));
     }
 
-    /** Voters keep a lease 2 % longer than its holder, which the rounding hides. */
+    /** Voters keep a lease 2% longer than its holder does, which the rounding hides. */
     private long secondsUntilFree() {
         long start = voters.time().nanos();
         CompletableFuture<Long> served = there.acquireAsync(JOB, DEFAULTS.withWaitAtMost(Duration.ofMinutes(6)))

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-/** What observers and the log are told. */
+/** Tests the notifications that observers and the log receive. */
 class NewsTests {
 
     private static final Duration LEASE = Duration.ofSeconds(3);
@@ -100,7 +100,7 @@ class NewsTests {
         assertThat(ended).extracting(EndedLease::loss).containsOnly(LeaseLoss.Reason.EXPIRED);
         assertThat(messages())
                 .anyMatch(line -> line.contains("\"seat\"") && line.contains("at risk: its renewal failed"))
-                .anyMatch(line -> line.contains("\"other\"") && line.contains("at risk: its renewal was not answered"))
+                .anyMatch(line -> line.contains("\"other\"") && line.contains("at risk: its renewal got no response"))
                 .anyMatch(line -> line.contains("\"seat\"") && line.endsWith("Its holder was " + lease.holder() + "."));
     }
 

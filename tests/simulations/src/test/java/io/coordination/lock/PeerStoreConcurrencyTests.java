@@ -3,7 +3,10 @@ package io.coordination.lock;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A voter and its claims answer several threads, and one that recovers, as if one had come after the other. */
+/**
+ * Verifies that a voter and its claims respond to several threads, and to a recovering voter, as if the calls were
+ * sequential.
+ */
 @Tag("system")
 class PeerStoreConcurrencyTests {
 

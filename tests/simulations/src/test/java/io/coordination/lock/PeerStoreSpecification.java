@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What one process may do where it alone asks: one acquisition at a time has a resource. */
+/** The sequential specification for a single requesting process: only one acquisition at a time holds a resource. */
 public class PeerStoreSpecification {
 
     private final Map<Integer, Integer> holders = new HashMap<>();

@@ -21,8 +21,8 @@ import org.jetbrains.lincheck.datastructures.Operation;
 import org.jetbrains.lincheck.datastructures.Param;
 
 /**
- * One of three voters, on whose claims several threads call while the others answer inside the call, and one of them reads
- * what it knows, as one does that has lost its memory. Time stands still once all vote.
+ * One of three voters, whose claims are called by several threads. The other voters respond synchronously, and one of
+ * them reads this voter's state as a recovering voter would. Time stops once all voters are ready.
  */
 @Param(name = "ticket", gen = IntGen.class, conf = "0:2")
 @Param(name = "resource", gen = IntGen.class, conf = "0:1")
@@ -58,7 +58,7 @@ public class PeerStoreSubject {
     @Operation
     public String acquire(@Param(name = "ticket") int ticket, @Param(name = "resource") int resource) {
         AcquireAnswer answer = answered(reply -> store.acquire(request(ticket, resource), reply));
-        // What was released while it was being acquired was granted, and given back.
+        // A lease that was released during its acquisition counts as granted and then released.
         return answer instanceof AcquireAnswer.Busy ? "busy" : "granted";
     }
 
@@ -73,7 +73,7 @@ public class PeerStoreSubject {
         ReleaseAnswer unused = answered(reply -> store.release(RESOURCES.get(resource), TICKETS.get(ticket), reply));
     }
 
-    /** What the voter would tell one that has lost its memory. */
+    /** Returns the state that this voter would report to a recovering voter. */
     @Operation
     public String read() {
         long attempt = attempts.incrementAndGet();
@@ -108,7 +108,7 @@ public class PeerStoreSubject {
                 RESOURCES.get(resource), TICKETS.get(ticket), LEASE, new Holder(SELF, "" + ticket), time.now());
     }
 
-    /** The answer may come from the thread that finds the store's effects to be run. */
+    /** The response may come from whichever thread runs the store's effects. */
     private static <A> A answered(Consumer<Consumer<A>> call) {
         AtomicReference<A> answer = new AtomicReference<>();
         call.accept(answer::set);

@@ -16,8 +16,9 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * Three managers ask for the permits of one lock in virtual time, with random options. Their requests and answers are late, lost and doubled, and
- * managers crash. Then the faults stop: every caller must be served, and nothing may remain.
+ * Three managers request the permits of one lock in virtual time, with random options. Their requests and responses are
+ * delayed, lost and duplicated, and managers crash. The faults then stop: every caller must be served, and no state may
+ * remain.
  */
 final class PermitWalk {
 
@@ -37,7 +38,7 @@ final class PermitWalk {
     private boolean hasFaults = true;
     private int started;
 
-    /** The managers log what their callbacks throw, so a violation is kept until the next check. */
+    /** The managers only log exceptions from their callbacks, so a violation is recorded until the next check. */
     private String violation;
 
     private static final class Call {
@@ -112,7 +113,7 @@ final class PermitWalk {
                         .anyMatch(number ->
                                 new Permit(LOCK, number, limit).resource().equals(lease.resource())),
                 "a caller got a permit beyond its limit");
-        require(lease.remaining().compareTo(call.options.lease()) <= 0, "a caller got a longer lease than it wanted");
+        require(lease.remaining().compareTo(call.options.lease()) <= 0, "a caller got a longer lease than it requested");
         call.lease = lease;
         if (call.options.permits() > 1) {
             require(
@@ -147,17 +148,17 @@ final class PermitWalk {
             long wait = call.options.waitNanos() == 0 ? call.options.lease().toNanos() : call.options.waitNanos();
             require(
                     call.result == null || call.result.isDone() || time.nanos() <= call.since + wait,
-                    "a caller waits beyond the end of its wait");
+                    "a caller waits beyond its deadline");
         }
     }
 
-    /** Twice as many callers as permits, of which each releases its permit at once. */
+    /** Serves twice as many callers as there are permits, releasing one permit at a time. */
     private void serveAll() {
         for (int round = 0; round < 12; round++) {
             closeAll();
             pass(500);
         }
-        require(calls.stream().allMatch(call -> call.result.isDone()), "a caller was forgotten");
+        require(calls.stream().allMatch(call -> call.result.isDone()), "a caller never got a response");
         closeAll();
         calls.clear();
         LockOptions patient = LockOptions.defaults().withPermits(limit).withLease(LEASE.multipliedBy(60));
@@ -174,7 +175,7 @@ final class PermitWalk {
         }
         closeAll();
         pass(400);
-        require(nodes.stream().allMatch(node -> node.locks.whenIdle().isDone()), "a manager is not idle in the end");
+        require(nodes.stream().allMatch(node -> node.locks.whenIdle().isDone()), "a manager is not idle at the end");
         pass(0);
     }
 
@@ -182,8 +183,8 @@ final class PermitWalk {
         List.copyOf(calls).stream().filter(call -> call.lease != null).forEach(call -> call.lease.close());
     }
 
-    private void require(boolean holds, String otherwise) {
-        if (!holds && violation == null) {
+    private void require(boolean condition, String otherwise) {
+        if (!condition && violation == null) {
             violation = otherwise;
         }
     }
@@ -197,7 +198,7 @@ final class PermitWalk {
         return count(event, hasFaults && random.nextInt(25) == 0);
     }
 
-    /** A manager, and its unreliable way to the store. */
+    /** A manager with an unreliable connection to the store. */
     private final class Node implements LeaseStore, WakeUps {
 
         final DistributedLockManager locks = new LockManagerBuilder()
@@ -212,7 +213,7 @@ final class PermitWalk {
         private long lastArrival;
         private boolean isDead;
 
-        /** A caller queues again if its permit is lost before it has it. */
+        /** A caller queues again if its permit is lost before it is delivered. */
         boolean mayHaveRequeued;
 
         void crash() {
@@ -250,7 +251,7 @@ final class PermitWalk {
             return store.subscribe(resource -> later(delay(), () -> listener.accept(resource)));
         }
 
-        /** Requests arrive in their order. */
+        /** Requests arrive in the order in which they were sent. */
         private <A> void send(Consumer<Consumer<A>> call, Consumer<? super A> reply, Function<Throwable, A> unknown) {
             boolean isLost = fails("lost requests");
             if (isLost || fails("early timeouts")) {

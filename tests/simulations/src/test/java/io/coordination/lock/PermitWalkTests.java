@@ -13,7 +13,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The rules of permits under random faults, and each rule weakened on purpose. {@code -Dwalk.seeds=N} runs more than the default. */
+/**
+ * Checks the rules of permits under random faults, and checks that weakening any rule is detected.
+ * {@code -Dwalk.seeds=N} runs more seeds than the default.
+ */
 class PermitWalkTests {
 
     private static final int SEEDS = Integer.getInteger("walk.seeds", 300);
@@ -44,15 +47,15 @@ class PermitWalkTests {
         String overlap = "two holders.*|.*does not rise";
         return Stream.of(
                 new Mutation(
-                        "a search takes the lease of the permit where it began",
+                        "a search takes the lease of the permit at which it started",
                         overlap,
                         Mutant.of(PermitQueue.class, "search.only(found.permit())", "search.only(first)")),
                 new Mutation(
-                        "a doubled answer serves a second caller",
+                        "a duplicate response serves a second caller",
                         overlap,
                         Mutant.of(PermitQueue.class, "isAwaited && first != null", "first != null")),
                 new Mutation(
-                        "a caller gets any number",
+                        "a caller gets a permit with any number",
                         ".*beyond its limit",
                         Mutant.of(PermitQueue.class, "permit.number() < caller.options.permits() &&", "")),
                 new Mutation(

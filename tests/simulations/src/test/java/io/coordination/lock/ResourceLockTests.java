@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Scripts for the rules that random walks meet too rarely, or whose removal costs time and not safety. */
+/** Scripted tests for rules that random walks reach too rarely, or whose removal affects performance but not safety. */
 class ResourceLockTests extends LockScript {
 
     @Test
@@ -37,7 +37,7 @@ class ResourceLockTests extends LockScript {
         lock.answered(late, granted(late, false), now());
         assertThat(theOnly(Effect.Release.class).ticket()).isEqualTo(late.ticket());
         lock.answered(current, granted(current, false), now());
-        assertThat(effects).as("an answer that is doubled").isEmpty();
+        assertThat(effects).as("a duplicate response").isEmpty();
     }
 
     @Test

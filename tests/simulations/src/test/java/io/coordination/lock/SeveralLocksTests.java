@@ -14,7 +14,10 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Blocking calls with several locks, and the lease that stands for all of them. {@link SeveralLocksWalk} covers the asynchronous wait. */
+/**
+ * Tests blocking calls with several locks, and the lease that represents all of them. {@link SeveralLocksWalk} covers
+ * the asynchronous wait.
+ */
 @Timeout(60)
 class SeveralLocksTests {
     private static final Resource A = Resource.of("account", "a");
