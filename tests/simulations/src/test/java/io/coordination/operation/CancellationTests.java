@@ -14,7 +14,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Operations that are to end before they are done. */
+/** Tests operations that are cancelled before they finish. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class CancellationTests {
 
@@ -124,7 +124,7 @@ class CancellationTests {
                     context.onCancel(() -> action.complete(Thread.currentThread()));
                     String result = ops.stay();
                     Thread body = Thread.currentThread();
-                    context.onCancel(() -> ops.log.add("at once " + (Thread.currentThread() == body)));
+                    context.onCancel(() -> ops.log.add("immediately " + (Thread.currentThread() == body)));
                     return result;
                 })
                 .withRollback(undo -> ops.log.add("elsewhere " + (action.get() != Thread.currentThread()))));
@@ -132,7 +132,7 @@ class CancellationTests {
         assertThat(action.get(30, TimeUnit.SECONDS)).isNotSameAs(Thread.currentThread());
         ops.letGo();
         report(handle);
-        assertThat(ops.log).endsWith("at once true", "elsewhere true");
+        assertThat(ops.log).endsWith("immediately true", "elsewhere true");
     }
 
     @Test
@@ -213,7 +213,7 @@ class CancellationTests {
             assertThat(report.late()).isEqualTo(cancels);
             assertThat(handle.result().isCompletedExceptionally()).isEqualTo(cancels);
         }
-        // A worker completes the futures of an operation before it tells the observers
+        // A worker completes the futures of an operation before it notifies the observers
         while (settled.get() < rounds) {
             Thread.onSpinWait();
         }
@@ -233,7 +233,7 @@ class CancellationTests {
                 .withTimeout(null)
                 .withOptions(options -> options.withRetries(1, Duration.ofHours(1)))
                 .withRollback(undo -> ops.log.add("undone " + undo.reason() + " " + undo.attempt())));
-        // Nothing but the end of the pause is scheduled.
+        // The end of the backoff is the only scheduled task
         while (ops.time.scheduled() == 0) {
             Thread.onSpinWait();
         }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What happens to those for whom there is no room, who have an id that is taken, or who depend on many. */
+/** Tests operations that find the queue full, have a duplicate id, or have many dependencies. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class CrowdedQueueTests {
 
@@ -61,7 +61,7 @@ class CrowdedQueueTests {
         executor.submit(named("b"));
         assertRefused(named("c"), Reason.QUEUE_FULL);
         assertThatThrownBy(() -> executor.submit(named("c")))
-                .hasMessageContaining("is full: it takes 3 operations, the last 1 of them only if they are critical.");
+                .hasMessageContaining("is full: it holds 3 operations, with 1 of its places reserved for critical operations.");
         OperationHandle<?> critical = executor.submit(named("critical").withPriority(Priority.CRITICAL));
         assertRefused(named("more critical").withPriority(Priority.CRITICAL), Reason.QUEUE_FULL);
         assertThat(executor.counts().remaining()).isZero();
@@ -251,7 +251,7 @@ class CrowdedQueueTests {
         assertThatThrownBy(() -> named("")).isInstanceOf(IllegalArgumentException.class);
     }
 
-    @SuppressWarnings("NullAway") // what a caller without checks may give
+    @SuppressWarnings("NullAway") // simulates a caller without null checks
     private static String nothing() {
         return null;
     }

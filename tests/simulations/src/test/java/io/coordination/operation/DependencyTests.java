@@ -12,7 +12,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Operations that come after others. */
+/** Tests operations that depend on other operations. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class DependencyTests {
 
@@ -100,7 +100,7 @@ class DependencyTests {
                 .mapToObj(i -> Operation.of("after", context -> i).dependsOn("occupies"))
                 .toList());
         assertThat(ops.executor.counts().waiting()).isEqualTo(many);
-        // Taken back in the middle: those that stay are not looked through each time.
+        // Cancel from the middle of the list; this must not scan the remaining dependents each time
         for (int i = 0; i < many; i += 2) {
             handles.get(i).cancel("every second one");
         }

@@ -6,7 +6,7 @@ import io.coordination.lock.ConcurrencyCheck;
 import org.jetbrains.lincheck.LincheckAssertionError;
 import org.junit.jupiter.api.Test;
 
-/** A handle does for several threads what it does for one. */
+/** Verifies that a handle behaves the same under concurrent access as on a single thread. */
 class HandleConcurrencyTests {
 
     @Test
@@ -14,14 +14,14 @@ class HandleConcurrencyTests {
         ConcurrencyCheck.stress(HandleSubject.class, HandleSpecification.class, 10);
     }
 
-    /** By a specification that is wrong about cancellations: what this check is worth. */
+    /** Validates the check itself, using a specification that is wrong about cancellations. */
     @Test
     void aCancellationThatDoesNotCountIsFoundOut() {
         assertThatThrownBy(() -> ConcurrencyCheck.stress(HandleSubject.class, Forgetful.class, 50))
                 .isInstanceOf(LincheckAssertionError.class);
     }
 
-    /** Cancels again and again. */
+    /** A specification in which repeated cancellations all succeed. */
     public static final class Forgetful extends HandleSpecification {
         @Override
         public boolean cancelQueued() {

@@ -1,6 +1,6 @@
 package io.coordination.operation;
 
-/** What becomes of the two, for one thread. */
+/** The sequential specification of the two handles. */
 public class HandleSpecification {
 
     private boolean completed;

@@ -7,8 +7,8 @@ import org.jetbrains.lincheck.datastructures.Operation;
 import org.jetbrains.lincheck.datastructures.Validate;
 
 /**
- * Two handles: on an operation that runs until its stage is completed, and on one whose turn does not come. Completed, cancelled and
- * looked at from every thread.
+ * Two handles: one for an operation that runs until its stage completes, and one for an operation that stays queued.
+ * They are completed, cancelled and queried from every thread.
  */
 public class HandleSubject {
 
@@ -42,7 +42,10 @@ public class HandleSubject {
         queued.result().whenComplete((result, failure) -> told.incrementAndGet());
     }
 
-    /** Once: the second one to complete a future returns before the first one has told whoever depends on it. */
+    /**
+     * Runs only once, because a second call to complete the future could return before the first call has run its
+     * dependent stages.
+     */
     @Operation(runOnce = true)
     public void complete() {
         stage.complete("done");
@@ -75,7 +78,7 @@ public class HandleSubject {
         int done = (running.result().isDone() ? 1 : 0) + (queued.result().isDone() ? 1 : 0);
         if (settled.get() != over || told.get() != done || done < over) {
             throw new IllegalStateException(
-                    "settled " + settled + " times, " + over + " are; told " + told + " times, " + done + " are");
+                    "settled " + settled + " times, expected " + over + "; completed " + told + " results, expected " + done);
         }
     }
 }

@@ -23,7 +23,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** How long operations keep their leases, and which one a rollback runs under. See {@link LockedOperationTests} for the rest. */
+/**
+ * Verifies how long operations keep their leases, and which lease a rollback runs under. See also
+ * {@link LockedOperationTests}.
+ */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class LeasesOfOperationsTests {
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A turn that was lent is one turn: whoever has lent it goes on when it is back. */
+/** A lent turn is still a single turn: the lender continues only once it has been returned. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class LentTurnsTests {
 
@@ -48,7 +48,7 @@ class LentTurnsTests {
             OperationHandle<String> async = submitAsync();
             OperationHandle<Boolean> other = executor.submit(Operation.of("other", inside -> log.add("other")));
             executor.submit(Operation.of("last", inside -> log.add("last")).withId("last"));
-            // Comes after both, so that the turn is lent to each of them: to the asynchronous one first.
+            // Depends on both, so that the turn is lent to each of them, starting with the asynchronous operation
             OperationHandle<Boolean> both = executor.submit(
                     Operation.of("both", inside -> log.add("both")).dependsOn("last", "async"));
             both.await();
@@ -150,7 +150,7 @@ class LentTurnsTests {
         assertThat(outer.await()).isEqualTo("after");
     }
 
-    /** If the turn were free somebody would have taken it at once. */
+    /** If the turn were free, another operation would have taken it immediately. */
     private void assertNobodyElseComes(OperationHandle<?> outer) {
         assertThatThrownBy(() -> outer.settled().get(200, TimeUnit.MILLISECONDS))
                 .isInstanceOf(TimeoutException.class);

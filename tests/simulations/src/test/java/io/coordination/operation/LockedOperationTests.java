@@ -24,7 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Operations that hold a lock. */
+/** Tests operations that hold a lock. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class LockedOperationTests {
 
@@ -107,7 +107,7 @@ class LockedOperationTests {
                 .withLock(SEAT, OPTIONS.withWaitAtMost(Duration.ZERO))
                 .withRollback(context -> log.add("undone")));
         inside.await();
-        // Somebody else waits for the lease, and has it before the rollback begins.
+        // Another caller is waiting for the lease, and acquires it before the rollback starts
         CompletableFuture<Lease> other = locks.acquireAsync(
                 SEAT, OPTIONS.withWaitAtMost(Duration.ofDays(1)).withMaximumHold(Duration.ofDays(1)));
         time.advance(Duration.ofSeconds(10));

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Operations that a rollback runs: whatever ended the body does not reach them. */
+/** Tests operations that are run by a rollback. They are not affected by whatever ended the body. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class NestedInRollbackTests {
 
@@ -29,7 +29,7 @@ class NestedInRollbackTests {
         });
     }
 
-    /** Its rollback runs another operation, which runs one more. */
+    /** Returns an operation whose rollback runs another operation, which in turn runs a third. */
     private Operation<String> undoneByOthers() {
         return Operation.of("outer", context -> ops.waitForInterrupt())
                 .withTimeout(SECOND)

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Operations within the turn of another one. */
+/** Tests operations that run within the turn of another operation. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class NestingTests {
 
@@ -56,13 +56,13 @@ class NestingTests {
                     assertThatThrownBy(() -> context.execute(
                                     fails("nested").withRollback(undo -> ops.log.add("undone " + undo.reason()))))
                             .hasMessage("nested broke");
-                    ops.log.add("outer goes on");
+                    ops.log.add("outer continues");
                     return "outer";
                 })
                 .withRollback(undo -> ops.log.add("never")));
         assertThat(outer.await()).isEqualTo("outer");
         assertThat(report(outer).rollbacks()).isEmpty();
-        assertThat(ops.log).containsExactly("undone FAILED", "outer goes on");
+        assertThat(ops.log).containsExactly("undone FAILED", "outer continues");
     }
 
     @Test
@@ -282,7 +282,7 @@ class NestingTests {
                     .withKey("key"));
             body.complete(Thread.currentThread());
             return context.execute(Operation.of("second", inside -> {
-                        // One within another one may well have its key.
+                        // A nested operation may have the same key as its enclosing operation
                         inside.execute(ops.logs("within the second").withKey("key"));
                         return "second";
                     })

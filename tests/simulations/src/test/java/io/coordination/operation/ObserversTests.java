@@ -15,7 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Those who are told what happens, and what others give an executor to work with. */
+/** Tests observers and the other collaborators that an executor is configured with. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class ObserversTests {
 
@@ -27,17 +27,17 @@ class ObserversTests {
         ops.close();
     }
 
-    /** A worker completes the futures of an operation before it tells the observers. */
+    /** A worker completes the futures of an operation before it notifies the observers. */
     private void awaitTold(String beginning) throws InterruptedException {
         while (List.copyOf(told).stream().noneMatch(event -> event.startsWith(beginning))) {
             if (Thread.interrupted()) {
-                throw new InterruptedException("Not told of \"" + beginning + "\", but of " + told);
+                throw new InterruptedException("Expected an event starting with \"" + beginning + "\", but received " + told);
             }
             Thread.onSpinWait();
         }
     }
 
-    /** Writes down what it is told. */
+    /** Records every event. */
     private final class Writer implements OperationObserver {
         @Override
         public void rejected(String name, OperationRejectedException refusal) {
@@ -75,7 +75,7 @@ class ObserversTests {
         }
     }
 
-    /** Throws whatever it is told. */
+    /** Throws from its callbacks. */
     private static final class Broken implements OperationObserver {
         @Override
         public void started(String id, String name, Priority priority, Duration waited) {
@@ -176,7 +176,7 @@ class ObserversTests {
         }
         ops.close();
         ops = new OperationsUnderTest(new OperationExecutorBuilder().surroundings((id, operation) -> {
-            throw new NoClassDefFoundError("cannot be taken up");
+            throw new NoClassDefFoundError("cannot be created");
         }));
         assertThat(ops.executor.execute(ops.logs("third"))).isTrue();
     }
@@ -232,7 +232,7 @@ class ObserversTests {
         assertThat(ops.executor.execute(ops.logs("next"))).isTrue();
     }
 
-    /** With two at a time, and with keys, there are free slots that nobody who is queued can have. */
+    /** With concurrency and keys, there can be free slots that no queued operation is able to use. */
     @Test
     void aStallIsToldAlsoIfThereAreSlotsThatNobodyCanHave() throws Exception {
         ops = new OperationsUnderTest(

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Operations that run in a transaction of their caller. */
+/** Tests operations that run in their caller's transaction. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class OperationsInTransactionTests {
 
@@ -52,7 +52,7 @@ class OperationsInTransactionTests {
     private void executeAndCatch(Operation<?> operation) throws InterruptedException {
         try {
             Object unexpected = ops.executor.execute(operation);
-            throw new AssertionError("It did not fail, but resulted in " + unexpected);
+            throw new AssertionError("Expected a failure, but the result was " + unexpected);
         } catch (IllegalStateException caught) {
             ops.log.add("caught " + caught.getMessage());
         }
