@@ -9,7 +9,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
-/** An executor whose time passes when the test says so, with bodies that stay inside until they are let go. */
+/** An executor on virtual time, with helper bodies that block until the test releases them. */
 final class OperationsUnderTest implements AutoCloseable {
 
     static final Duration SECOND = Duration.ofSeconds(1);
@@ -33,17 +33,17 @@ final class OperationsUnderTest implements AutoCloseable {
         executor = builder.timeSource(time).scheduler(time).build();
     }
 
-    /** Lets those go that stay inside. */
+    /** Releases all blocked bodies. */
     void letGo() {
         leave.countDown();
     }
 
-    /** Returns when it is let go, or interrupted. */
+    /** Blocks until released or interrupted. */
     void awaitGo() throws InterruptedException {
         leave.await();
     }
 
-    /** Stays inside until it is let go, whatever it is told. */
+    /** Blocks until released, ignoring interrupts. */
     String stay() {
         inside.release();
         while (true) {
@@ -56,7 +56,7 @@ final class OperationsUnderTest implements AutoCloseable {
         }
     }
 
-    /** Stays inside until it is interrupted. */
+    /** Blocks until interrupted. */
     String waitForInterrupt() throws InterruptedException {
         inside.release();
         new CountDownLatch(1).await();
@@ -67,7 +67,7 @@ final class OperationsUnderTest implements AutoCloseable {
         return Operation.of(name, context -> log.add(name));
     }
 
-    /** Has one inside until it is let go or cancelled. */
+    /** Occupies a slot with an operation that blocks until it is released or cancelled. */
     OperationHandle<String> occupy() throws InterruptedException {
         return submitAndEnter(Operation.of("occupies", context -> {
                     inside.release();
@@ -78,22 +78,22 @@ final class OperationsUnderTest implements AutoCloseable {
                 .withTimeout(null));
     }
 
-    /** Says that a body, or a rollback, is inside. */
+    /** Signals that a body or rollback has started. */
     void enter() {
         inside.release();
     }
 
-    /** Returns when one has said that it is inside. */
+    /** Waits until a body or rollback has signaled that it started. */
     void awaitEntry() throws InterruptedException {
         inside.acquire();
     }
 
-    /** Whether one has said that it is inside. */
+    /** Whether a body or rollback has signaled that it started. Consumes the signal. */
     boolean hasEntered() {
         return inside.tryAcquire();
     }
 
-    /** Gives an operation and returns when its body is inside, as it says. */
+    /** Submits an operation and waits until its body signals that it has started. */
     <T> OperationHandle<T> submitAndEnter(Operation<T> operation) throws InterruptedException {
         OperationHandle<T> handle = executor.submit(operation);
         awaitEntry();
@@ -110,7 +110,7 @@ final class OperationsUnderTest implements AutoCloseable {
         return handle.settled().get(30, TimeUnit.SECONDS);
     }
 
-    /** Lets operations go and closes the executor. */
+    /** Releases blocked operations and closes the executor. */
     @Override
     public void close() {
         letGo();

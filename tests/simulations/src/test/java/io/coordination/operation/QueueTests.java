@@ -14,7 +14,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Who comes next, who waits for a place, and which ids are remembered, in time that passes when the test says so. */
+/** Tests queue order, waiting for capacity and the retention of ids, in virtual time. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class QueueTests {
 
@@ -35,7 +35,7 @@ class QueueTests {
                 .offerTimeout(Duration.ofDays(1));
     }
 
-    /** Submits on a thread of its own, and returns when that thread waits for room. */
+    /** Submits the operation on a separate thread, and returns once that thread is waiting for capacity. */
     private Thread submitWaiting(Operation<?> operation, CompletableFuture<Object> told) {
         Thread submitter = new Thread(() -> {
             try {
@@ -77,7 +77,7 @@ class QueueTests {
                         .withTimeout(SECOND),
                 told);
         ops.time.advance(Duration.ofMinutes(5));
-        queued.cancel("makes room");
+        queued.cancel("frees capacity");
         assertThat(told.get(30, TimeUnit.SECONDS))
                 .isInstanceOfSatisfying(
                         OperationHandle.class,
@@ -120,7 +120,7 @@ class QueueTests {
 
     @Test
     void anIdOfItsOwnIsRememberedIfItIsAskedForBeforeOrAfterTheEnd() throws Exception {
-        report(ops.executor.submit(ops.logs("not asked")));
+        report(ops.executor.submit(ops.logs("id not read")));
         assertThat(ops.executor.counts().remembered()).isZero();
         OperationHandle<Boolean> first = ops.executor.submit(ops.logs("first"));
         report(first);
@@ -217,12 +217,12 @@ class QueueTests {
         ops.time.advance(SECOND);
         ops.time.advance(SECOND);
         assertThat(ops.executor.counts().blocked()).isTrue();
-        // Critical ones still have the other turn.
+        // Critical operations can still use the other slot.
         assertThat(ops.executor
                         .submit(ops.logs("critical").withPriority(Priority.CRITICAL))
                         .await())
                 .isTrue();
-        assertThat(ops.executor.cancelQueued("nobody waits any more")).isEqualTo(1);
+        assertThat(ops.executor.cancelQueued("no longer needed")).isEqualTo(1);
         assertThat(ops.executor.counts().blocked()).isFalse();
 
         ops.submitAndEnter(stubborn.withPriority(Priority.CRITICAL));

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The futures of a handle: only the executor completes them. */
+/** Tests the futures of a handle, which only the executor can complete. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class ResultFutureTests {
 
@@ -53,7 +53,7 @@ class ResultFutureTests {
         assertThat(handle.result()).isNotDone();
     }
 
-    /** As callers do who know nothing of operations, of a method that returns such a future. */
+    /** Callers of a method that returns such a future may apply timeouts without knowing about operations. */
     @Test
     void whoLimitsTheTimeForOneGetsACopyThatEnds() throws Exception {
         OperationHandle<String> handle = ops.occupy();
@@ -85,7 +85,7 @@ class ResultFutureTests {
         assertThat(stage).isCompletedExceptionally();
     }
 
-    /** What JDK 19 asks for by the same names. */
+    /** Tests the methods that match those added in JDK 19. */
     @Test
     void theyKnowWhatThereIsNow() throws Exception {
         ResultFuture<String> done = (ResultFuture<String>) ops.occupy().result();

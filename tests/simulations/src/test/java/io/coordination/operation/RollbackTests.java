@@ -17,7 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What is undone, when, in which order, and what becomes of rollbacks that fail. */
+/** Tests what is rolled back, when and in which order, and how failing rollbacks are handled. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class RollbackTests {
 
@@ -33,7 +33,7 @@ class RollbackTests {
                 .withRollback(undo -> ops.log.add("undo " + name + " " + undo.reason() + " " + undo.body()));
     }
 
-    /** Waits for a result while pauses of no length pass; time stands still. */
+    /** Waits for the result while firing zero-length pauses, without advancing the time. */
     private void passPausesUntilTold(OperationHandle<?> handle) {
         while (!handle.result().isDone()) {
             ops.time.advance(Duration.ZERO);

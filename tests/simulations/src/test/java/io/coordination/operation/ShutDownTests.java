@@ -16,7 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** An executor that takes nothing more. */
+/** Tests shutting down and closing an executor. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class ShutDownTests {
 
@@ -186,7 +186,7 @@ class ShutDownTests {
 
     @Test
     void whoClosesFromWithinAnOperationIsNotWaitedFor() throws Exception {
-        // A close that waited for its own caller would take the whole grace
+        // If close waited for its own caller, it would block for the whole grace period
         ops = new OperationsUnderTest(new OperationExecutorBuilder()
                 .defaultOptions(OperationOptions.defaults().withCancelGrace(Duration.ofMinutes(1))));
         AtomicReference<OperationHandle<String>> self = new AtomicReference<>();

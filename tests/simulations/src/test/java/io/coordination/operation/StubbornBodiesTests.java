@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Bodies and rollbacks that do not do what they are told, in time that passes when the test says so. */
+/** Tests bodies and rollbacks that ignore requests to stop, in virtual time. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class StubbornBodiesTests {
 
@@ -42,7 +42,7 @@ class StubbornBodiesTests {
         executor.close();
     }
 
-    /** Stays inside until the test lets it go. */
+    /** Blocks until the test releases it, ignoring interrupts. */
     private String stay(CountDownLatch inside) {
         inside.countDown();
         while (true) {
@@ -275,7 +275,7 @@ class StubbornBodiesTests {
         CountDownLatch started = new CountDownLatch(1);
         CompletableFuture<String> never = new CompletableFuture<>();
         OperationHandle<String> handle = executor.submit(Operation.ofAsync("async", context -> {
-            context.onCancel(() -> log.add("told to end"));
+            context.onCancel(() -> log.add("asked to stop"));
             started.countDown();
             return never;
         }));

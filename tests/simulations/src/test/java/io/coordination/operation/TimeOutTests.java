@@ -14,7 +14,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Which of the times of an operation ends it, and how. Bodies that do not heed it: see {@link StubbornBodiesTests}. */
+/**
+ * Tests which time limit ends an operation, and how. See {@link StubbornBodiesTests} for bodies that ignore a timeout.
+ */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class TimeOutTests {
 
@@ -35,7 +37,7 @@ class TimeOutTests {
                 })
                 .withOptions(options -> options.withDeadline(Duration.ofSeconds(3))));
         ops.time.advance(Duration.ofSeconds(2));
-        before.cancel("makes room");
+        before.cancel("frees the slot");
         ops.awaitEntry();
         ops.time.advance(Duration.ofMillis(999));
         assertThat(handle.result()).isNotDone();
@@ -56,7 +58,7 @@ class TimeOutTests {
                 Operation.of("slow", context -> ops.waitForInterrupt()).withTimeout(SECOND);
         OperationHandle<String> stays = ops.submitAndEnter(slow);
         ops.time.advance(SECOND);
-        assertThatThrownBy(stays::await).hasMessageContaining("has no rollback: what it did stays");
+        assertThatThrownBy(stays::await).hasMessageContaining("has no rollback, so its changes remain");
         assertThat(report(stays).rollbacks()).isEmpty();
 
         OperationHandle<String> undone = ops.submitAndEnter(slow.withRollback(undo -> {}));
@@ -165,7 +167,7 @@ class TimeOutTests {
 
     @Test
     void anInterruptThatABodyLeavesBehindDoesNotReachTheNextOneOnItsThread() throws Exception {
-        OperationHandle<Thread> first = ops.submitAndEnter(Operation.of("leaves it behind", context -> {
+        OperationHandle<Thread> first = ops.submitAndEnter(Operation.of("leaves an interrupt", context -> {
             ops.enter();
             ops.awaitGo();
             Thread.currentThread().interrupt();

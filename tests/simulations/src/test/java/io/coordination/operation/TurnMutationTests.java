@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What the walks find when a rule is weakened. */
+/** Verifies that the walks detect each weakened rule. */
 class TurnMutationTests {
 
     @ParameterizedTest(name = "{0}")

@@ -19,8 +19,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One random history of operations in virtual time. The walk plays callers, bodies, rollbacks, transactions and the timer. The shipped
- * {@link Lifecycle} decides everything else, and the walk does its effects. One seed decides everything.
+ * A random history of operations in virtual time. The walk simulates callers, bodies, rollbacks, transactions and the
+ * timer. The production {@link Lifecycle} makes all other decisions, and the walk executes its effects. A single seed
+ * determines the whole run.
  */
 final class TurnWalk implements Effects {
 
@@ -43,7 +44,7 @@ final class TurnWalk implements Effects {
     private final PriorityQueue<Event> agenda =
             new PriorityQueue<>(Comparator.comparingLong(Event::at).thenComparingLong(Event::number));
     private final boolean givesUp;
-    /** What follows from the current step. */
+    /** The effects of the current step. */
     private final Queue<Runnable> after = new ArrayDeque<>();
 
     private boolean isInStep;
@@ -88,7 +89,7 @@ final class TurnWalk implements Effects {
         heal();
     }
 
-    /** No more is given and nothing hangs any longer: everything has to come to its end. */
+    /** Stops submitting and releases everything that hangs, after which all operations must finish. */
     private void heal() {
         healed = true;
         List.copyOf(begun).forEach(this::leaveIfHanging);
@@ -99,7 +100,7 @@ final class TurnWalk implements Effects {
         if (givesUp) {
             List.copyOf(begun).forEach(this::giveUp);
         }
-        // Time-outs of turns and bodies, and transactions, are all that may be left.
+        // Only queue timeouts, body timeouts and open transactions may remain.
         for (int i = 0; i < 2_000 && !isIdle(); i++) {
             proceed();
             pass(now + 100 * MILLI);
@@ -126,7 +127,9 @@ final class TurnWalk implements Effects {
         }
     }
 
-    /** As the executor does it: the step, then free slots are given, then what follows from both. */
+    /**
+     * Runs a step as the executor does: the action first, then the granting of free slots, then the effects of both.
+     */
     private <R> R step(Function<Moment, R> action) {
         Moment moment = new Moment(now, now / 1000);
         R result = action.apply(moment);
@@ -142,7 +145,7 @@ final class TurnWalk implements Effects {
         return result;
     }
 
-    // ---------------------------------------------------------------- giving
+    // ---------------------------------------------------------------- submission
 
     private void give() {
         int size = random.nextInt(6) == 0 ? 2 + random.nextInt(4) : 1;
@@ -159,14 +162,14 @@ final class TurnWalk implements Effects {
             if (answer instanceof Admission.Refused refused) {
                 count("refused " + refused.reason());
                 say("refused %s %s", batch, refused.reason());
-                invariants.that(turns.book.unbegunCount() == before, "a refusal changed something");
+                invariants.that(turns.book.unbegunCount() == before, "a rejected submission changed the queue");
             } else {
-                invariants.that(!expectsCycle, "a cycle was taken");
-                invariants.that(!expectsUnknown, "an unknown dependency was taken");
-                batch.forEach(operation -> count("given"));
+                invariants.that(!expectsCycle, "a cycle was accepted");
+                invariants.that(!expectsUnknown, "an unknown dependency was accepted");
+                batch.forEach(operation -> count("submitted"));
                 batch.forEach(this::know);
                 batch.forEach(this::resolve);
-                say("given %s", batch);
+                say("submitted %s", batch);
             }
             return answer;
         });
@@ -235,7 +238,7 @@ final class TurnWalk implements Effects {
         for (int i = random.nextInt(3); i >= 0; i--) {
             int kind = random.nextInt(10);
             if (kind < 2 && depth < 3) {
-                // Made when its time comes: what it depends on is then known.
+                // Admitted only when the body reaches this action, by which time its dependencies are known.
                 deeds.add(new Deed.Nest(create(List.of(), depth + 1, false), random.nextInt(3) > 0));
             } else if (kind == 3 && random.nextInt(8) == 0) {
                 deeds.add(new Deed.AwaitItself());
@@ -317,8 +320,8 @@ final class TurnWalk implements Effects {
         operation.told++;
         operation.outcome = outcome;
         invariants.told(operation);
-        say("told %s %s", operation.id, outcome);
-        count("told " + outcome);
+        say("reported %s %s", operation.id, outcome);
+        count("reported " + outcome);
     }
 
     @Override
@@ -339,7 +342,7 @@ final class TurnWalk implements Effects {
         }
     }
 
-    /** A success that waits for its transaction counts no more when the operation around it is to end. */
+    /** Invalidates nested successes that are waiting for their transaction when the enclosing operation is stopped. */
     private void loseNested(WalkOperation operation) {
         for (WalkOperation nested : begun) {
             if (nested.outer == operation) {
@@ -391,9 +394,9 @@ final class TurnWalk implements Effects {
         operation.settled++;
         operation.epoch++;
         invariants.settled(operation, report);
-        say("over %s root %s held %s", operation.id, operation.root.id, operation.root.keys);
+        say("settled %s root %s held %s", operation.id, operation.root.id, operation.root.keys);
         if (operation.run == null) {
-            count("never " + outcome);
+            count("unstarted " + outcome);
             after.add(() -> invariants.checkNeverBegun(operation, outcome, givenNow));
         }
     }
@@ -468,7 +471,7 @@ final class TurnWalk implements Effects {
         }
     }
 
-    /** The transaction ends some time after the first one that was called in it has returned. */
+    /** Schedules the end of the transaction for some time after the first operation called in it has returned. */
     private boolean endsLater(WalkOperation operation, Runnable then) {
         List<WalkOperation> transaction = operation.transaction;
         if (transaction == null || transaction.isEmpty() || transaction.get(0) != operation) {
@@ -481,7 +484,7 @@ final class TurnWalk implements Effects {
         return true;
     }
 
-    /** The last one to join is the first to know, and the next one when that is over. */
+    /** Notifies the participants in reverse order of joining, each one after the previous one has finished. */
     private void endTransaction(List<WalkOperation> transaction, boolean stays, Runnable then) {
         if (transaction.isEmpty()) {
             then.run();
@@ -544,12 +547,12 @@ final class TurnWalk implements Effects {
         }
     }
 
-    /** The executor waits for nested operations first. The walk leaves the commit out instead. */
+    /** The executor would first wait for nested operations. The walk skips the commit instead. */
     private void beginCommit(WalkOperation operation) {
         if (!operation.hasNested(other -> !other.awaitsTransaction)) {
             operation.isCommitting = run(operation).beginCommit();
-            invariants.that(!operation.isCommitting || operation.told == 0, "%s commits after it was told", operation);
-            count(operation.isCommitting ? "begun commits" : "refused commits");
+            invariants.that(!operation.isCommitting || operation.told == 0, "%s commits after its caller was notified", operation);
+            count(operation.isCommitting ? "started commits" : "refused commits");
         }
     }
 
@@ -585,7 +588,7 @@ final class TurnWalk implements Effects {
             turns.book.queue.wantNoMore(operation.wantsKey, operation.root);
             operation.wantsKey = null;
         }
-        say("leaves %s %s", operation.id, succeeds);
+        say("exits %s %s", operation.id, succeeds);
         if (!succeeds) {
             loseNested(operation);
         }
@@ -630,7 +633,7 @@ final class TurnWalk implements Effects {
             count(admission instanceof Admission.Refused ? "refused nested" : "skipped nested");
             leave(outer, false);
         } else if (!isAwaited) {
-            count("nested beside the body");
+            count("nested concurrently with the body");
             goOn(outer);
         }
     }
@@ -655,7 +658,7 @@ final class TurnWalk implements Effects {
         return turns.unblock(blocked, wait);
     }
 
-    /** Looks from time to time whether the key has been given to it. */
+    /** Polls until the key has been granted to the outer operation. */
     private void poll(WalkOperation outer, String key, WalkOperation nested, boolean isAwaited) {
         plan(MILLI, outer, () -> {
             if (turns.book.queue.holder(key) == outer.root) {
@@ -684,7 +687,7 @@ final class TurnWalk implements Effects {
         block(operation, new Wait.OnTurn(target), () -> await(operation, target));
     }
 
-    /** Lends the turn, or waits, or fails. */
+    /** Lends the turn, waits, or fails with a deadlock. */
     private void block(WalkOperation operation, Wait wait, Runnable again) {
         operation.waits = List.of();
         Unblocking unblocking = unblock(operation, wait);
@@ -707,7 +710,9 @@ final class TurnWalk implements Effects {
         plan(MILLI, operation, again);
     }
 
-    /** Something that the body of an operation does later, unless something else happens to it before. */
+    /**
+     * Schedules an action of an operation's body. The action is dropped if another event affects the operation first.
+     */
     private void plan(long in, WalkOperation operation, Runnable what) {
         int epoch = operation.epoch;
         agenda.add(new Event(now + in, events++, () -> {
@@ -715,7 +720,7 @@ final class TurnWalk implements Effects {
                 return;
             }
             if (operation.lentTo != null && isAt(operation.lentTo)) {
-                // Its thread is in the one to which the turn was lent.
+                // The operation's thread is still busy with the operation that borrowed the turn.
                 plan(MILLI, operation, what);
                 return;
             }
@@ -724,12 +729,12 @@ final class TurnWalk implements Effects {
         }));
     }
 
-    /** Whether a turn that was lent has not come back. */
+    /** Whether the given operation has not yet returned the turn that it borrowed. */
     private static boolean isAt(WalkOperation lent) {
         return lent.settled == 0 && !(lent.left && !lent.boundToThread);
     }
 
-    // ---------------------------------------------------------------- ends
+    // ---------------------------------------------------------------- completion
 
     private void ended(WalkOperation operation) {
         WalkOperation outer = (WalkOperation) operation.outer;
@@ -750,7 +755,7 @@ final class TurnWalk implements Effects {
         }
     }
 
-    /** The call of one within another one has returned. */
+    /** Called when a nested call has returned to the outer operation. */
     private void returned(WalkOperation operation, WalkOperation outer) {
         if (outer.awaitsNested) {
             outer.awaitsNested = false;
@@ -769,15 +774,15 @@ final class TurnWalk implements Effects {
         }
     }
 
-    void count(String what) {
-        counts.merge(what, 1, Integer::sum);
+    void count(String event) {
+        counts.merge(event, 1, Integer::sum);
     }
 
-    private void say(String what, @Nullable Object... who) {
+    private void say(String format, @Nullable Object... who) {
         if (trace != null) {
             trace.append(now / MILLI)
                     .append(' ')
-                    .append(String.format(what, who))
+                    .append(String.format(format, who))
                     .append('\n');
         }
     }

@@ -7,10 +7,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** The rules of operations under random histories. {@code -Dwalk.seed=N} runs one seed and prints its trace. */
+/**
+ * Checks the rules of the operation executor against random histories. {@code -Dwalk.seed=N} runs one seed and prints
+ * its trace.
+ */
 class TurnWalkTests {
 
-    /** At least three times as many as it takes to notice any weakened rule. */
+    /** At least three times the number of seeds needed to detect any weakened rule. */
     static final int SEEDS = Integer.getInteger("walk.seeds", 600);
 
     @Test
@@ -29,7 +32,7 @@ class TurnWalkTests {
                 System.out.println(trace(seed));
             }
         }
-        System.out.println("walks of operations: " + (one == null ? SEEDS : 1) + ", " + counts);
+        System.out.println("operation walks: " + (one == null ? SEEDS : 1) + ", " + counts);
         if (one == null) {
             assertThat(counts.get("turns")).isGreaterThan(SEEDS * 5);
             assertThat(counts.get("nested")).isGreaterThan(SEEDS);
@@ -39,13 +42,13 @@ class TurnWalkTests {
             assertThat(counts.get("committed")).isGreaterThan(SEEDS / 2);
             assertThat(counts.get("rolled back")).isGreaterThan(SEEDS / 2);
             assertThat(counts.get("failed rollbacks")).isGreaterThan(SEEDS / 5);
-            assertThat(counts.get("told TIMED_OUT")).isGreaterThan(SEEDS);
-            assertThat(counts.get("begun commits")).isGreaterThan(SEEDS);
+            assertThat(counts.get("reported TIMED_OUT")).isGreaterThan(SEEDS);
+            assertThat(counts.get("started commits")).isGreaterThan(SEEDS);
             assertThat(counts.get("refused commits")).isGreaterThan(SEEDS / 20);
             assertThat(counts.get("abandoned")).isGreaterThan(SEEDS / 4);
-            assertThat(counts.get("never SKIPPED")).isGreaterThan(SEEDS);
-            assertThat(counts.get("never EVICTED")).isGreaterThan(SEEDS / 20);
-            assertThat(counts.get("never EXPIRED")).isGreaterThan(SEEDS / 10);
+            assertThat(counts.get("unstarted SKIPPED")).isGreaterThan(SEEDS);
+            assertThat(counts.get("unstarted EVICTED")).isGreaterThan(SEEDS / 20);
+            assertThat(counts.get("unstarted EXPIRED")).isGreaterThan(SEEDS / 10);
             assertThat(counts.get("refused CYCLE")).isGreaterThan(SEEDS / 20);
         }
     }
