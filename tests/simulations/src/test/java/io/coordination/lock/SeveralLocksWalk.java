@@ -18,7 +18,10 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Three managers in virtual time whose calls lock random sets of keys, while the store fails, leases are revoked and callers cancel. */
+/**
+ * Simulates three managers in virtual time. Their calls lock random sets of keys while the store fails, leases are
+ * revoked and callers cancel.
+ */
 final class SeveralLocksWalk {
     private static final Duration STEP = Duration.ofMillis(10);
     private static final int STEPS = 1_000;
@@ -161,7 +164,7 @@ final class SeveralLocksWalk {
         Call(Instance instance, List<Resource> keys, Duration wait) {
             this.instance = instance;
             this.keys = keys;
-            // A single attempt has no deadline, and lasts until the store answers
+            // A single attempt has no deadline and lasts until the store responds
             this.deadline = wait.isZero() ? Long.MAX_VALUE : time.nanos() + wait.toNanos();
             LockOptions options =
                     OPTIONS.withWaitAtMost(wait).withMinimumHold(STEP.multipliedBy(random.nextInt(2) * 20L));
@@ -185,7 +188,7 @@ final class SeveralLocksWalk {
             return last.answer().isDone() ? null : last.resource();
         }
 
-        /** Checks the call, and lets it work for one step. Returns whether it has ended. */
+        /** Checks the call and lets it work for one step. Returns whether it has ended. */
         boolean proceed() {
             require(awaited() == null || time.nanos() <= deadline, "a call waits past its deadline");
             require(awaited() == null || !hadLoss, "a call waits although it has lost a lease");
@@ -208,25 +211,23 @@ final class SeveralLocksWalk {
                 require(!isKept, "a failed call keeps a lock");
             }
             if (!leases().isEmpty()) {
-                count("given back after "
-                        + result.handle((lease, failure) -> failure.getClass().getSimpleName())
-                                .join());
+                count("released after " + result.handle((lease, failure) -> failure.getClass().getSimpleName()).join());
             }
         }
 
         private boolean work(Lease all) {
             require(all.byResource().keySet().equals(Set.copyOf(keys)), "a call runs without one of its keys");
-            require(hadLoss == (all.state() == LeaseState.LOST), "the loss of one lease is not the loss of the call");
+            require(hadLoss == (all.state() == LeaseState.LOST), "losing one lease does not mark the whole group as lost");
             if (stepsWorked++ == 0 && !hadLoss) {
                 all.byResource().forEach((key, lease) -> {
                     Long before = lastTokens.put(key, lease.token().value());
-                    require(before == null || before < lease.token().value(), "a token does not rise");
+                    require(before == null || before < lease.token().value(), "a token does not increase");
                 });
             }
             if (stepsWorked < workSteps) {
                 return false;
             }
-            count(hadLoss ? "lost at work" : all.byResource().size() > 1 ? "done with several" : "done with one");
+            count(hadLoss ? "lost during work" : all.byResource().size() > 1 ? "completed with several keys" : "completed with one key");
             all.close();
             return true;
         }
@@ -237,7 +238,7 @@ final class SeveralLocksWalk {
         }
     }
 
-    /** Delays each request and each answer by up to 4 ms. */
+    /** Delays each request and each response by up to 4 ms. */
     private final class Delayed implements LeaseStore {
         private final LeaseStore store;
 

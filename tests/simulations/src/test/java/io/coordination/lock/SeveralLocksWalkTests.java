@@ -13,14 +13,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class SeveralLocksWalkTests {
 
-    /** The least number of each event in 100 walks. */
+    /** The minimum count of each event per 100 walks. */
     private static final Map<String, Long> LEAST = Map.of(
-            "done with several", 1_000L,
-            "lost at work", 100L,
+            "completed with several keys", 1_000L,
+            "lost during work", 100L,
             "store faults", 500L,
-            "given back after LockNotAcquiredException", 500L,
-            "given back after LeaseLostException", 50L,
-            "given back after CancellationException", 50L);
+            "released after LockNotAcquiredException", 500L,
+            "released after LeaseLostException", 50L,
+            "released after CancellationException", 50L);
 
     @Test
     void aCallGetsAllItsKeysOrNoneWhateverHappens() {
@@ -73,7 +73,7 @@ class SeveralLocksWalkTests {
                         Mutant.of(GroupAcquisition.class, "listeners.add(listener);", "")),
                 new Mutation(
                         "only the first lease can be lost",
-                        "the loss of one lease is not the loss of the call",
+                        "losing one lease does not mark the whole group as lost",
                         Mutant.of(LeaseGroup.class, ".map(Lease::state)", ".limit(1)$0")));
     }
 }

@@ -1,6 +1,6 @@
 package io.coordination.lock;
 
-/** Who holds, and whether acquisitions are still let in, for one thread. */
+/** The sequential specification of shutdown: which threads hold a lock, and whether acquisitions are still admitted. */
 public class ShutDownSpecification {
 
     private final boolean[] held = new boolean[ShutDownSubject.THREADS];
@@ -8,7 +8,7 @@ public class ShutDownSpecification {
 
     public String acquire(int thread) {
         if (held[thread]) {
-            return "held already";
+            return "already held";
         }
         held[thread] = !down;
         return down ? "SHUT_DOWN" : "granted";

@@ -10,13 +10,14 @@ import org.jetbrains.lincheck.datastructures.Validate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A manager that is shut down while each thread takes and releases a resource of its own. Of their own, since an attempt may be
- * refused because of another one which the shutdown then sends away: no order explains that, and none is promised. When the
- * future of the shutdown completes is checked in the end only: it is done by whichever thread tidies up after a release.
+ * A manager that is shut down while each thread acquires and releases its own resource. The resources are separate
+ * because an attempt may be refused on account of another attempt that the shutdown then rejects; no sequential order
+ * explains that, and none is promised. Completion of the shutdown future is checked only at the end, because it is
+ * completed by whichever thread cleans up after a release.
  */
 public class ShutDownSubject {
 
-    /** Three, and one number each for what runs before and after them. */
+    /** Three threads, plus one id each for the initial and the final phase of a scenario. */
     static final int THREADS = 5;
 
     private final ManualWorld world = new ManualWorld();
@@ -31,7 +32,7 @@ public class ShutDownSubject {
     @Operation
     public String acquire(@Param(gen = ThreadIdGen.class) int thread) throws InterruptedException {
         if (held[thread] != null) {
-            return "held already";
+            return "already held";
         }
         try {
             held[thread] = locks.acquire(resources.get(thread), ManualWorld.WAITING);
@@ -62,7 +63,7 @@ public class ShutDownSubject {
         CompletableFuture<Void> end = down;
         boolean holds = IntStream.range(0, THREADS).anyMatch(thread -> held[thread] != null);
         if (end != null && end.isDone() == holds) {
-            throw new IllegalStateException(holds ? "over while a lease is held" : "never over");
+            throw new IllegalStateException(holds ? "the shutdown completed while a lease is held" : "the shutdown never completed");
         }
     }
 }

@@ -2,7 +2,7 @@ package io.coordination.lock;
 
 import org.jspecify.annotations.Nullable;
 
-/** The answers of stores in words that can be compared: without lengths, which the tests in virtual time look at. */
+/** Formats store responses as comparable strings. Durations are omitted, because the virtual-time tests cover them. */
 final class StoreAnswers {
 
     static final String NOT_HELD = "not held";
@@ -15,7 +15,7 @@ final class StoreAnswers {
     }
 
     static String busy(@Nullable Integer holder) {
-        return holder == null ? "busy, free but kept for another" : "busy, held by " + holder;
+        return holder == null ? "busy, free but reserved for another ticket" : "busy, held by " + holder;
     }
 
     static String renewed(boolean othersMayWait) {

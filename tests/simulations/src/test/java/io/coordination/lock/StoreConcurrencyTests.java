@@ -6,7 +6,7 @@ import org.jetbrains.lincheck.LincheckAssertionError;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The store in this JVM answers several threads as if one had come after the other. */
+/** Tests that the in-JVM store is linearizable. */
 class StoreConcurrencyTests {
 
     @Test

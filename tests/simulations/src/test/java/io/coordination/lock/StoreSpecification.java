@@ -5,8 +5,9 @@ import java.util.Map;
 import java.util.TreeSet;
 
 /**
- * What {@link LeaseStore} promises, for one thread and while no time passes: written from its Javadoc, without a look at any
- * store. Who holds, who was told to wait, and the base of the last grant, for tickets that are numbered in their order.
+ * The sequential specification of {@link LeaseStore} while no time passes, written from its Javadoc without reference
+ * to any implementation. It tracks the holders, the waiters and the token base of the last grant, for tickets numbered
+ * in order.
  */
 public class StoreSpecification {
 

@@ -10,11 +10,13 @@ import org.jetbrains.lincheck.datastructures.Operation;
 import org.jetbrains.lincheck.datastructures.Param;
 
 /**
- * A store as {@link StoreSpecification} sees it: three processes with a ticket each, two resources, time that stands still.
+ * A store as {@link StoreSpecification} models it: three processes with one ticket each, two resources, and a frozen
+ * clock.
  *
- * <p>Time stands still because a call acts as of when it read the clock. Where the clock moves between the reading and the
- * act, a lease may have been granted for a time that is over already: that is allowed, since its asker counts from an even
- * earlier reading, but no order of the calls explains it. The walks let time pass.
+ * <p>The clock is frozen because a call takes effect as of the moment it read the clock. If the clock advances between
+ * that reading and the effect, a lease may be granted for a period that has already ended. That is allowed, because the
+ * requester counts from an even earlier reading, but no sequential order of the calls explains it. The walks cover the
+ * passage of time.
  */
 @Param(name = "ticket", gen = IntGen.class, conf = "0:2")
 @Param(name = "resource", gen = IntGen.class, conf = "0:1")
@@ -32,7 +34,7 @@ public class StoreSubject {
 
     private final LeaseStore store;
 
-    /** The store in this JVM, which forgets empty records at every opportunity. */
+    /** Uses the in-JVM store, configured to discard empty records at every opportunity. */
     public StoreSubject() {
         this(new LocalLeaseStore(() -> NOW, 1));
     }
@@ -67,10 +69,10 @@ public class StoreSubject {
         return new LeaseRequest(RESOURCES.get(resource), whose, LEASE, new Holder(whose.owner(), "" + ticket), NOW);
     }
 
-    /** The answer in the words of {@link StoreAnswers}; the store answers inside the call. */
+    /** Records the response in the format of {@link StoreAnswers}. The store responds synchronously. */
     private static final class Answer {
 
-        private String words = "no answer";
+        private String words = "no response";
 
         void acquire(AcquireAnswer answer) {
             if (answer instanceof AcquireAnswer.Granted granted) {

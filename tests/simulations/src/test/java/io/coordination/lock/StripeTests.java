@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** What a stripe keeps of resources that nobody wants any more. */
+/** Tests how a stripe retains idle resources and manages their timers. */
 class StripeTests {
 
     private static final ProcessId ME = new ProcessId("me", 1);
@@ -35,7 +35,7 @@ class StripeTests {
 
         assertThat(kept()).hasSize(Stripe.MOST_LINGERING).contains(seat(999)).doesNotContain(seat(0));
         assertThat(stripe.timers.size()).isLessThanOrEqualTo(Stripe.MOST_LINGERING);
-        assertThat(census.whenIdle()).as("nothing is in hand").isCompleted();
+        assertThat(census.whenIdle()).as("no resource is in use").isCompleted();
     }
 
     @Test
@@ -68,7 +68,7 @@ class StripeTests {
         LockOptions impatient = OPTIONS.withWaitAtMost(Duration.ofSeconds(1));
         Waiter waiter = stripe.step(seat(0), (lock, now) -> lock.want(impatient, HOLDER, now));
         assertThat(stripe.timers.size())
-                .as("the earlier timer takes the place of the later")
+                .as("the earlier timer replaces the later timer")
                 .isEqualTo(1);
 
         time.advance(Duration.ofSeconds(1));

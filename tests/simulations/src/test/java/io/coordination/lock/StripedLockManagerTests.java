@@ -21,7 +21,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The manager in virtual time: what it says of itself, its limits, frames and futures. */
+/** Tests the manager in virtual time: its status reporting, limits, frames and futures. */
 @Timeout(60)
 class StripedLockManagerTests {
 
@@ -136,7 +136,8 @@ class StripedLockManagerTests {
         AtomicReference<CompletableFuture<Lease>> attempt = new AtomicReference<>();
         Thread late = new Thread(() -> attempt.set(manager.acquireAsync(SEAT, OPTIONS)));
         onNextLookAtTheClock.set(() -> {
-            // This thread has the lock of the stripe: the other is let in and waits there until the sweep has passed.
+            // This thread holds the stripe's lock, so the other thread is admitted and then blocks until the shutdown
+            // has processed the stripe.
             late.start();
             while (late.isAlive() && late.getState() != Thread.State.WAITING) {
                 Thread.onSpinWait();
@@ -154,7 +155,7 @@ class StripedLockManagerTests {
     void aFutureThatItsCallerHasCompletedGivesTheLeaseBack() throws InterruptedException {
         Lease held = locks.acquire(SEAT, OPTIONS);
         CompletableFuture<Lease> waiting = locks.acquireAsync(SEAT, OPTIONS);
-        waiting.completeExceptionally(new TimeoutException("the caller's own"));
+        waiting.completeExceptionally(new TimeoutException("the caller's own timeout"));
         held.close();
         assertThat(locks.locks()).isEmpty();
         assertThat(locks.tryAcquire(SEAT, ONCE)).isPresent();
@@ -213,7 +214,7 @@ class StripedLockManagerTests {
 
         outerFrame.close();
         assertThat(locks.tryAcquire(SEAT, ONCE)).as("its frame is closed").isEmpty();
-        assertThat(locks.tryAcquire(middle, ONCE)).as("the middle one is open").isPresent();
+        assertThat(locks.tryAcquire(middle, ONCE)).as("the middle frame is open").isPresent();
         middleFrame.close();
         assertThat(locks.tryAcquire(middle, ONCE)).isEmpty();
         assertThat(locks.current()).containsSame(inner);
@@ -283,7 +284,7 @@ class StripedLockManagerTests {
                 .withMessageContaining("maximumResources");
     }
 
-    // ---- words
+    // ---- helpers
 
     private LockManagerBuilder builder(String nodeId) {
         return new LockManagerBuilder()
@@ -309,6 +310,6 @@ class StripedLockManagerTests {
         } catch (CompletionException failed) {
             return failed;
         }
-        throw new AssertionError("was acquired");
+        throw new AssertionError("The lock was unexpectedly acquired");
     }
 }

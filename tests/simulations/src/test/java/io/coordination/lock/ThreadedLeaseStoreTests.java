@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A store that answers each call when the test says so. */
+/** Uses a store that responds to each call only when the test completes it. */
 @Timeout(60)
 class ThreadedLeaseStoreTests {
 
@@ -28,7 +28,7 @@ class ThreadedLeaseStoreTests {
     private final BlockingQueue<Arrival> arrivals = new LinkedBlockingQueue<>();
     private final BlockingQueue<Object> answers = new LinkedBlockingQueue<>();
 
-    /** A call of the store, with an answer to give for each key. */
+    /** A call to the store, with a pending response for each key. */
     private record Arrival(String kind, List<String> keys, List<CompletableFuture<Boolean>> answers) {
 
         void succeed() {

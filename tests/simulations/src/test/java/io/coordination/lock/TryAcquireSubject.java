@@ -10,16 +10,17 @@ import org.jetbrains.lincheck.datastructures.Param;
 import org.jetbrains.lincheck.datastructures.ThreadIdGen;
 
 /**
- * One manager, two resources, attempts that do not wait. An attempt is refused from the moment at which another one of this
- * manager has begun, which is then sure to be granted: so the order of the attempts explains all answers. Tokens are drawn
- * later, by the store, so they cannot be compared with those of a sequence; that they rise is checked while the lease is held.
+ * One manager, two resources, and attempts that do not wait. An attempt is refused as soon as another attempt on this
+ * manager has begun, and that other attempt is then certain to succeed, so the order of the attempts explains all
+ * results. Tokens are issued later by the store and cannot be compared with those of a sequential run; that they
+ * increase is checked while the lease is held.
  */
 @Param(name = "resource", gen = IntGen.class, conf = "0:1")
 public class TryAcquireSubject {
 
     private static final List<Resource> RESOURCES = List.of(Resource.of("seat", "A-1"), Resource.of("seat", "A-2"));
 
-    /** Three, and one number each for what runs before and after them. */
+    /** Three threads, plus one id each for the initial and the final phase of a scenario. */
     private static final int THREADS = 5;
 
     private final ManualWorld world = new ManualWorld();
@@ -44,7 +45,7 @@ public class TryAcquireSubject {
         return lease.isPresent();
     }
 
-    /** Whether this thread held it. */
+    /** Returns whether this thread held the resource. */
     @Operation
     public boolean release(@Param(name = "resource") int resource, @Param(gen = ThreadIdGen.class) int thread) {
         Lease lease = held.get(RESOURCES.size() * thread + resource).poll();
@@ -55,7 +56,7 @@ public class TryAcquireSubject {
         return true;
     }
 
-    /** In use is what is held and what is being asked for: an attempt under way is the reason of a refusal as well. */
+    /** A resource is in use if it is held or being requested, because an attempt in progress also causes a refusal. */
     @Operation
     public boolean isInUse(@Param(name = "resource") int resource) {
         return locks.locks().stream().anyMatch(status -> status.resource().equals(RESOURCES.get(resource)));

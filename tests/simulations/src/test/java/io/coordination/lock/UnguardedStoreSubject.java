@@ -4,7 +4,7 @@ import org.jetbrains.lincheck.datastructures.IntGen;
 import org.jetbrains.lincheck.datastructures.Operation;
 import org.jetbrains.lincheck.datastructures.Param;
 
-/** A store that is right for one thread by definition, and that nothing protects from two: the specification itself. */
+/** Uses the specification itself as the store. It is correct for one thread by definition, but is not thread-safe. */
 @Param(name = "ticket", gen = IntGen.class, conf = "0:2")
 @Param(name = "resource", gen = IntGen.class, conf = "0:1")
 public class UnguardedStoreSubject {

@@ -1,6 +1,6 @@
 package io.coordination.lock;
 
-/** A counter, for one thread. */
+/** The sequential specification, which is a simple counter. */
 public class WaitingSpecification {
 
     private int count;

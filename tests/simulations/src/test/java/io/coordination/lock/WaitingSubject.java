@@ -9,13 +9,13 @@ import org.jetbrains.lincheck.datastructures.Param;
 import org.jetbrains.lincheck.datastructures.Validate;
 
 /**
- * Two managers on one store, and threads that wait: for hand-overs of their own manager and for wake-ups from the other. Every
- * operation releases what it took before it returns, so each must come to its end in every interleaving: one that waits for
- * ever is reported as a deadlock. What it does under the lease is not atomic by itself: an increment that gets lost, or a
- * number that is given twice, has had two holders.
+ * Two managers on one store, with threads that wait for handovers from their own manager and for wake-ups from the
+ * other manager. Every operation releases its lock before it returns, so each must terminate in every interleaving; an
+ * operation that waits forever is reported as a deadlock. The work under the lease is not atomic, so a lost increment
+ * or a duplicate number proves that there were two holders.
  *
- * <p>Operations return nothing where more than one outcome is right: an attempt that does not wait may meet another one that
- * is about to release, and a cancellation may come before or after the grant.
+ * <p>Operations return nothing if more than one outcome is correct: an attempt that does not wait may race with another
+ * attempt that is about to release, and a cancellation may come before or after the grant.
  */
 @Param(name = "manager", gen = IntGen.class, conf = "0:1")
 public class WaitingSubject {
@@ -27,7 +27,7 @@ public class WaitingSubject {
     private int count;
     private long lastToken;
 
-    /** Over the store in this JVM. */
+    /** Uses the in-JVM store. */
     public WaitingSubject() {
         this(new ManualWorld());
     }

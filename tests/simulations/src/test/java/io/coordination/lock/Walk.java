@@ -16,11 +16,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A random interleaving of everything that can happen to one resource: several processes that want, hold, give up, release and
- * crash; a store whose messages are delivered in any order, doubled or lost; time that passes in jumps, with processes that
- * sleep through it. One seed decides all. What must hold is checked after every event; at the end the faults stop and everybody
- * must be served. A tick is 25
- * milliseconds.
+ * A random interleaving of everything that can happen to one resource. Several processes request, hold, abandon and
+ * release the lock, and crash. The store's messages are reordered, duplicated or lost. Time advances in jumps, and
+ * processes may sleep through them. The walk is deterministic for a given seed. Invariants are checked after every
+ * event; at the end, the faults stop and every waiter must be served. A tick is 25 milliseconds.
  */
 final class Walk {
 
@@ -101,7 +100,9 @@ final class Walk {
         }
     }
 
-    /** Everything that was sent arrives, once; who holds lets go after a while; then nothing may be left. */
+    /**
+     * Delivers every sent message exactly once and makes holders release after a while. Afterward, no state may remain.
+     */
     private void heal() {
         healed = true;
         log("healed");
@@ -122,7 +123,7 @@ final class Walk {
         for (Member process : processes) {
             require(process.waiting.isEmpty(), "%s has waiters that were never settled", process);
             require(process.lock.isIdle(), "%s is not idle after healing", process);
-            require(process.lock.due() == Long.MAX_VALUE, "%s still wants to be woken", process);
+            require(process.lock.due() == Long.MAX_VALUE, "%s still has a pending timer", process);
         }
         pass(200);
         require(record.isEmpty(now()), "the store still has a record");
@@ -151,14 +152,14 @@ final class Walk {
                     process.drain();
                     require(
                             process.waiting.stream().allMatch(waiter -> waiter.waitEnds() > now().nanos()),
-                            "%s lets somebody wait beyond the end of the wait",
+                            "%s keeps a waiter beyond the end of its wait",
                             process);
                 }
             }
         }
     }
 
-    // ---- what must hold
+    // ---- invariants
 
     private void check() {
         Member holder = null;
@@ -256,7 +257,7 @@ final class Walk {
                         .withMinimumHold(TICK.multipliedBy(hasMinimumHolds ? random.nextInt(3) * 30L : 0))
                         .withRenew(random.nextInt(4) > 0);
                 Waiter waiter = lock.want(options, holder, now());
-                log("%s wants with ticket %s, %s", this, waiter.ticket, options);
+                log("%s requests the lock with ticket %s, %s", this, waiter.ticket, options);
                 waiting.add(waiter);
                 count("wants");
                 drain();
@@ -281,13 +282,13 @@ final class Walk {
                 lock.giveUp(waiter, now());
                 drain();
             } else if (held != null && random.nextInt(2) == 0) {
-                // An interrupt that meets a grant on its way: nobody takes a handle on it.
-                log("%s gives up what it was granted", this);
+                // An interrupt races with a grant in flight, so no handle is ever created for the grant.
+                log("%s abandons its grant", this);
                 Grant grant = held;
                 held = null;
                 lock.giveUp(grant.waiter, now());
                 drain();
-                require(grant.isOver(), "%s keeps a grant that nobody wants", this);
+                require(grant.isOver(), "%s keeps an abandoned grant", this);
             }
         }
 
@@ -308,7 +309,7 @@ final class Walk {
             }
         }
 
-        /** Hands over later what the store is asked, and later again what it says; either may get lost. */
+        /** Delivers the request to the store later, and its response later still. Either may be lost. */
         private <A> void exchange(
                 String what,
                 Ticket ticket,
@@ -318,7 +319,7 @@ final class Walk {
             int sender = life;
             java.util.function.Consumer<A> ifAlive = answer -> messages.add(() -> {
                 if (life == sender) {
-                    log("%s hears to %s %s: %s", this, what, ticket, answer);
+                    log("%s receives the response to %s %s: %s", this, what, ticket, answer);
                     reply.accept(answer);
                     drain();
                 }
@@ -332,7 +333,7 @@ final class Walk {
             }
             messages.add(() -> {
                 A answer = atStore.get();
-                log("store, asked to %s %s: %s", what, ticket, answer);
+                log("store responds to %s %s: %s", what, ticket, answer);
                 if (isLost()) {
                     count("lost messages");
                     if (random.nextBoolean()) {
@@ -358,7 +359,7 @@ final class Walk {
                 count("refusals");
             } else if (effect instanceof Effect.Waiting waiting) {
                 Waiter waiter = waiting.waiter();
-                require(!settled.containsKey(waiter), "%s is told to wait after it was settled", waiter.ticket);
+                require(!settled.containsKey(waiter), "%s is reported as waiting after it was settled", waiter.ticket);
             } else if (effect instanceof Effect.GaveUp gaveUp) {
                 settle(gaveUp.waiter(), "gave up");
             } else if (effect instanceof Effect.AtRisk) {
@@ -405,7 +406,7 @@ final class Walk {
         }
 
         private void give(Grant grant) {
-            settle(grant.waiter, "given " + grant.token());
+            settle(grant.waiter, "granted " + grant.token());
             require(
                     waiting.stream().allMatch(waiter -> waiter.since.nanos() >= grant.waiter.since.nanos()),
                     "%s serves a later waiter before an earlier one",
@@ -428,7 +429,7 @@ final class Walk {
 
         private void ended(Grant grant) {
             log("%s: %s ended, loss %s", this, grant.token(), grant.loss());
-            require(grant.isOver(), "a grant ended but does not say so");
+            require(grant.isOver(), "an ended grant is not marked as ended");
             if (grant.loss() != null) {
                 count("losses");
             }

@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What is given to an executor, or hooked into it, may fail; operations go on. */
+/** Tests that operations continue when the executor's workers, observers or hooks fail. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class AroundOperationsTests {
 
@@ -116,7 +116,7 @@ class AroundOperationsTests {
                                 .withRollback(context -> log.add("undone"))))
                         .isInstanceOf(IllegalArgumentException.class)
                         .hasMessage("expected");
-                log.add("told");
+                log.add("returned");
             }
             assertThat(log).hasSize(27);
             assertThat(told).hasValue(9);
@@ -139,7 +139,7 @@ class AroundOperationsTests {
                         context.onCancel(() -> closed.complete("closed"));
                         inside.countDown();
                         String why = closed.get();
-                        context.onCancel(() -> log.add("too late, so at once"));
+                        context.onCancel(() -> log.add("registered late, runs immediately"));
                         return why;
                     })
                     .withOptions(options -> options.withInterrupt(false)));
@@ -150,7 +150,7 @@ class AroundOperationsTests {
             assertThat(report.outcome()).isEqualTo(OperationOutcome.CANCELLED);
             assertThat(report.late()).isTrue();
             first.get();
-            assertThat(log).containsExactlyInAnyOrder("first", "too late, so at once");
+            assertThat(log).containsExactlyInAnyOrder("first", "registered late, runs immediately");
         }
     }
 
@@ -202,10 +202,10 @@ class AroundOperationsTests {
                 assertThat(undone).hasValue(timedOut ? 1 : 0);
                 assertThat(executor.<Boolean>submit(Operation.of("next", context -> Thread.interrupted()))
                                 .await())
-                        .as("an interrupt reaches the next one")
+                        .as("an interrupt leaks into the next operation")
                         .isFalse();
             }
-            System.out.println("time-outs that came before the body had left: " + late + " of 1000");
+            System.out.println("timeouts that fired before the body returned: " + late + " of 1000");
         } finally {
             other.shutdown();
         }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Operations that are done when a stage completes. */
+/** Tests operations that complete when a stage completes. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class AsyncTests {
 
@@ -79,17 +79,17 @@ class AsyncTests {
         CompletableFuture<String> unfit = new CompletableFuture<>() {
             @Override
             public CompletableFuture<String> whenComplete(BiConsumer<? super String, ? super Throwable> action) {
-                throw new IllegalStateException("cannot be followed");
+                throw new IllegalStateException("callbacks are not supported");
             }
         };
         assertThatThrownBy(() ->
                         ops.executor.execute(returns(unfit).withRollback(undo -> ops.log.add("undone " + undo.body()))))
-                .hasMessage("cannot be followed");
+                .hasMessage("callbacks are not supported");
         assertThat(ops.log).containsExactly("undone FAILED");
         assertThat(ops.executor.execute(ops.logs("next"))).isTrue();
     }
 
-    @SuppressWarnings("NullAway") // what a body without checks may return
+    @SuppressWarnings("NullAway") // simulates a body that is not null-checked
     private static CompletionStage<String> nothing() {
         return null;
     }
@@ -152,10 +152,10 @@ class AsyncTests {
         }));
         assertThat(ops.executor.current()).isEmpty();
         CompletableFuture<Void> told = handle.result()
-                .thenRun(() -> ops.log.add("told " + ops.executor.current().isPresent()));
+                .thenRun(() -> ops.log.add("notified " + ops.executor.current().isPresent()));
         stage.complete("done");
         told.get(30, TimeUnit.SECONDS);
-        assertThat(ops.log).containsExactly("async", "told false");
+        assertThat(ops.log).containsExactly("async", "notified false");
     }
 
     @Test

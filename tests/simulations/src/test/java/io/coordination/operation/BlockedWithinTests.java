@@ -13,7 +13,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Operations within others that are blocked by what ends at that very moment, over and over. */
+/** Repeatedly tests nested operations that are blocked by an operation that ends at the same moment. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class BlockedWithinTests {
 

@@ -14,11 +14,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Code that others built on the end of an operation: it may wait for whatever it wants, and holds up nobody. */
+/**
+ * Tests application callbacks on the completion of an operation. They may block on anything without delaying other
+ * work.
+ */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class CallbackTests {
 
-    /** As many threads as operations run at a time, which is what an executor is said to need. */
+    /** One thread per concurrent operation, which is the documented requirement for workers. */
     private final ExecutorService worker = Executors.newFixedThreadPool(1);
 
     private final OperationsUnderTest ops = new OperationsUnderTest(new OperationExecutorBuilder().workers(worker));
@@ -93,24 +96,24 @@ class CallbackTests {
     void theyRunAtATimeOutAlthoughTheBodyKeepsTheOnlyWorker() throws Exception {
         CompletableFuture<String> action = new CompletableFuture<>();
         OperationHandle<String> handle = ops.submitAndEnter(Operation.of("stuck", context -> {
-                    context.onCancel(() -> action.complete("told to end"));
+                    context.onCancel(() -> action.complete("cancel callback ran"));
                     return ops.stay();
                 })
                 .withTimeout(SECOND));
-        CompletableFuture<String> stage = handle.result().exceptionally(failure -> "told");
+        CompletableFuture<String> stage = handle.result().exceptionally(failure -> "notified");
         ops.time.advance(SECOND);
-        assertThat(get(action)).isEqualTo("told to end");
-        assertThat(get(stage)).isEqualTo("told");
+        assertThat(get(action)).isEqualTo("cancel callback ran");
+        assertThat(get(stage)).isEqualTo("notified");
     }
 
     @Test
     void theyDoNotHoldUpTheTimer() throws Exception {
         OperationHandle<String> handle =
                 ops.submitAndEnter(Operation.of("stuck", context -> ops.stay()).withTimeout(SECOND));
-        // Of what depends on several futures these do not know.
+        // The operation's futures are not aware of stages that depend on several futures.
         CompletableFuture<?> all = CompletableFuture.allOf(handle.result(), handle.settled());
         CompletableFuture<?> any = CompletableFuture.anyOf(handle.result()).whenComplete((result, failure) -> block());
-        // Time passes on this thread.
+        // Time advances on this thread.
         ops.time.advance(SECOND);
         assertThatThrownBy(handle::await).isInstanceOf(OperationTimeoutException.class);
         assertThat(any).isNotDone();

@@ -6,7 +6,7 @@ import java.util.Deque;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Transactions of the calling thread, one within the other, for operations that take part in them. */
+/** Simulates nested transactions of the calling thread, for operations that take part in them. */
 final class CallersTransaction implements OperationSurroundings, Transactions {
 
     private final ThreadLocal<Deque<Deque<Consumer<Boolean>>>> open = ThreadLocal.withInitial(ArrayDeque::new);
