@@ -288,7 +288,7 @@ final class Walk {
                 held = null;
                 lock.giveUp(grant.waiter, now());
                 drain();
-                require(grant.isOver(), "%s keeps an abandoned grant", this);
+                require(grant.isOver(), "%s keeps a grant that was abandoned", this);
             }
         }
 
