@@ -13,8 +13,8 @@ final class CausalMutations {
      */
     static final String NOT_CLOSED = "the set of discarded messages is not causally closed";
 
-    private static final String AFTER = ".* after one that it happened before";
-    private static final String MISSING = ".* has not handled message .*|.* was always there, and is not given .*";
+    private static final String AFTER = ".* after a message that it happened before";
+    private static final String MISSING = ".* has not handled message .*|.* was always present, but does not receive .*";
     private static final String CONFIRMED = ".* received confirmation that message .*";
 
     private CausalMutations() {}
@@ -34,7 +34,7 @@ final class CausalMutations {
                         Mutant.of(Arrivals.class, "number <= log.delivered() || log.has(number)", "false")),
                 new Mutation(
                         "a restarted process is mistaken for its predecessor",
-                        ".*The number of handled messages must not exceed the number of delivered" + " messages.*|.* cannot publish .*|.* there is none of.*|.* has not handled" + " .*|.* that it has handled",
+                        ".*The number of handled messages must not exceed the number of delivered" + " messages.*|.* cannot publish .*|.* that does not exist.*|.* has not handled" + " .*|.* although it has already handled it",
                         Mutant.of(
                                         Arrivals.class,
                                         "sender = message.id().sender()",
@@ -93,7 +93,7 @@ final class CausalMutations {
                                 "log.handled(), log.delivered(), log.handled()")),
                 new Mutation(
                         "transferred state may lag behind the delivered messages",
-                        ".* that it has handled",
+                        ".* although it has already handled it",
                         Mutant.of(KnownProcesses.class, "return ahead;", "return Map.of();")));
     }
 }
