@@ -12,7 +12,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A voter that is in, of a group of three, and what it says. Time passes by the milliseconds that a test says. */
+/**
+ * A recovered voter in a group of three, and the messages that it sends. Time advances only when the test says so, in
+ * milliseconds.
+ */
 final class OneVoter {
 
     static final Duration LEASE = Duration.ofSeconds(10);
@@ -43,7 +46,10 @@ final class OneVoter {
         voter.tick(moment());
     }
 
-    /** Who asked first goes by {@code ticket}; what it says now is returned, and forgotten. */
+    /**
+     * Sends a request, and returns the messages that the voter sends in response. {@code ticket} determines the order
+     * of the requests.
+     */
     List<PeerMessage> asks(String node, Resource resource, long ticket, long base, boolean held) {
         ProcessId process = new ProcessId(node, 1);
         Ask ask = new Ask(resource, moment(), new Ticket(ticket, process), wall() + base, LEASE, held, false);
@@ -56,28 +62,32 @@ final class OneVoter {
         return frees(node, SEAT, null);
     }
 
-    /** @param next the node that is to have it next */
+    /**
+     * Sends a release, and returns the voter's responses.
+     *
+     * @param next the node id that should get the lease next
+     */
     List<PeerMessage> frees(String node, Resource resource, @Nullable String next) {
         said.clear();
         voter.freed(new ProcessId(node, 1), new Free(resource, moment(), next), moment());
         return List.copyOf(said);
     }
 
-    /** The disk has answered. Returns what the voter says then. */
+    /** Reports that the disk write has completed, and returns the messages that the voter then sends. */
     List<PeerMessage> ceilingTried() {
         said.clear();
         voter.ceilingTried(moment());
         return List.copyOf(said);
     }
 
-    /** What it tells one that has lost its memory. */
+    /** Returns the state that the voter reports to a recovering voter. */
     List<PeerMessage> isReadBy(String node) {
         said.clear();
         voter.read(new ProcessId(node, 1), new Read(1), moment());
         return List.copyOf(said);
     }
 
-    /** Bases are counted from where the floor of a voter that waited is. */
+    /** Bases are relative to this value, which is above the floor of a voter that recovered by waiting. */
     long wall() {
         return 10_000_000_000L;
     }

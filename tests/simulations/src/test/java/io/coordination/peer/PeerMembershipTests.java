@@ -21,7 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
 
-/** Who belongs to a group, and what those hear who do not. */
+/** Tests who belongs to a group, and which responses outsiders receive. */
 class PeerMembershipTests {
 
     private static final Resource SEAT = Resource.named("seat");
@@ -48,8 +48,8 @@ class PeerMembershipTests {
                         AcquireAnswer.Unknown.class,
                         unknown -> assertThat(unknown.cause())
                                 .hasMessageContaining("0 of 4 voters answered")
-                                .hasMessageContaining("Silent: [d]")
-                                .hasMessageContaining("a knows another group: voters [a, b, c]"));
+                                .hasMessageContaining("No response from: [d]")
+                                .hasMessageContaining("a is configured with a different group: voters [a, b, c]"));
     }
 
     @Test
@@ -58,7 +58,7 @@ class PeerMembershipTests {
         PeerLeaseStore member = start("p", group(VOTERS), 1);
         time.advance(GRANT.multipliedBy(2));
         acquire(member, "p", 1, GRANT.multipliedBy(5));
-        assertThat(member.refusals().get("a")).contains("the longest that is granted is PT2S");
+        assertThat(member.refusals().get("a")).contains("exceeds the maximum of PT2S");
         member.release(SEAT, ticket("p", 1), answer -> {});
         assertThat(member.refusals()).as("after the confirmations").containsOnlyKeys(VOTERS);
         acquire(member, "p", 1, GRANT);
@@ -100,11 +100,11 @@ class PeerMembershipTests {
                 .isInstanceOfSatisfying(
                         AcquireAnswer.Unknown.class,
                         unknown -> assertThat(unknown.cause())
-                                .hasMessageContaining("a newer process of a was heard of, incarnation 2; this one is 1")
+                                .hasMessageContaining("a newer process of a was detected, with incarnation 2; this process" + " has 1")
                                 .hasMessageContaining("coordination.node-id"));
     }
 
-    /** Its manager has not heard yet that the lease is not to be relied on. */
+    /** The lock manager has not yet been notified that the lease is no longer reliable. */
     @Test
     void whatAMachineThatWasAwayHeldIsNotGivenToAnotherAcquisitionOfTheSameProcess() {
         VOTERS.forEach(voter -> start(voter, group(VOTERS), 1));
@@ -143,9 +143,9 @@ class PeerMembershipTests {
         PeerGroup now = group(List.of("a", "b", "d"));
         assertThatThrownBy(() -> builder("a", now, 1).previousVoters(VOTERS))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("The voters change by one at a time")
-                .hasMessageContaining("come [d]")
-                .hasMessageContaining("go [c]")
+                .hasMessageContaining("The voters must change one at a time")
+                .hasMessageContaining("adds 1 [d]")
+                .hasMessageContaining("removes 1 [c]")
                 .hasMessageContaining("previous-members");
         assertThat(builder("a", now, 1).previousVoters(List.of("a", "b")).way()).isEqualTo(Recovery.Way.WAIT);
         assertThat(builder("a", now, 1).previousVoters(List.of("d", "b", "a")).way())
@@ -191,7 +191,7 @@ class PeerMembershipTests {
                 .contains("a refuses: it cannot store its token ceiling: no space left")
                 .contains("data directory");
         works[0] = true;
-        // Nobody waits for the disk and then for the time after which an unanswered question is asked again.
+        // The request must be granted right after the disk write, without also waiting for the retry interval.
         asking.release(SEAT, ticket("p", 1), answer -> {});
         acquire(asking, "p", 1, GRANT);
         assertThat(answers.get(answers.size() - 1)).isInstanceOf(AcquireAnswer.Granted.class);

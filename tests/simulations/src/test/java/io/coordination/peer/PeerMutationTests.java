@@ -9,7 +9,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What the walks find when a rule is weakened. The rare ones are in {@code scripts/simulate --mutations}. */
+/**
+ * Verifies that the walks detect each weakened rule. Rarely detected mutations are run by {@code scripts/simulate
+ * --mutations}.
+ */
 class PeerMutationTests {
 
     @ParameterizedTest(name = "{0}")
@@ -18,11 +21,11 @@ class PeerMutationTests {
         Found found = mutation.mutant()
                 .run(() -> WalkSearch.search(
                         0, PeerWalkTests.SEEDS, mutation.setting(), mutation.healsOneIn(), new TreeMap<>()));
-        assertThat(found).as("nothing was found").isNotNull();
+        assertThat(found).as("the violation caused by the mutation").isNotNull();
         assertThat(found.what()).matches(mutation.expected());
     }
 
-    /** No walk of a build runs the rare ones. */
+    /** The build runs no walks for the rare mutations, so this test checks that they still apply to the code. */
     @Test
     void eachRareMutationFitsTheCode() {
         assertThat(Mutations.all().filter(Mutation::isRare))

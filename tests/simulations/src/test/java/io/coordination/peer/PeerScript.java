@@ -16,8 +16,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Peers that do what a test tells them, one message at a time. Time is in ticks of a millisecond; every process has the same
- * monotonic clock, and the wall clock it is given.
+ * Peers that a test controls one message at a time. Time is measured in ticks of one millisecond. All processes share
+ * the same monotonic clock, and each has its own configurable wall clock.
  */
 final class PeerScript {
 
@@ -36,9 +36,9 @@ final class PeerScript {
         members.values().forEach(member -> member.start(setting.way()));
     }
 
-    // ---- what happens
+    // ---- events
 
-    /** All voters come in by waiting; what they said meanwhile is lost. */
+    /** Lets all voters recover by waiting, and drops the messages that they sent in the meantime. */
     PeerScript allIn() {
         pass(Math.max(setting.leaseTicks(), setting.clockTicks()) + 1);
         members.values().forEach(Member::tick);
@@ -54,7 +54,7 @@ final class PeerScript {
         member(node).tick();
     }
 
-    /** By how many ticks its wall clock is ahead. */
+    /** Sets the number of ticks by which the instance's wall clock is ahead. */
     void ahead(String node, int ticks) {
         member(node).skew = ticks;
     }
@@ -63,7 +63,10 @@ final class PeerScript {
         restart(node, setting.way());
     }
 
-    /** It comes to vote in this way, knowing these voters; those that it knew before if none are given. */
+    /**
+     * Restarts the instance with the given recovery mode and voters. If no voters are given, it keeps its previous
+     * list.
+     */
     void restart(String node, Recovery.Way way, String... voters) {
         messages.removeIf(message -> message.to().equals(node) && message.incarnation() != Envelope.ANY);
         Member member = member(node);
@@ -71,12 +74,12 @@ final class PeerScript {
         member.start(way);
     }
 
-    /** It is given another list of voters, and the one before. */
+    /** Restarts the instance with a new list of voters, and with the old list as its previous voters. */
     void rollOut(String node, String... voters) {
         restart(node, Recovery.wayAfterChange(), voters);
     }
 
-    /** What it writes into its data directory is there. */
+    /** Completes the instance's pending writes to its data directory. */
     void store(String node) {
         Member member = member(node);
         WalkDisk disk = member.disk;
@@ -101,18 +104,22 @@ final class PeerScript {
         member(node).release(null);
     }
 
-    /** @param next who is to have it next */
+    /**
+     * Releases the lease to a named successor.
+     *
+     * @param next the node id that should get the lease next
+     */
     void release(String node, String next) {
         member(node).release(next);
     }
 
-    /** The oldest of this kind on this link arrives. */
+    /** Delivers the oldest message of this kind on this link. */
     void deliver(String from, String to, Class<? extends PeerMessage> kind) {
         Envelope envelope = take(from, to, kind);
         member(to).receive(envelope);
     }
 
-    /** The newest on this link overtakes the others. */
+    /** Delivers the newest message on this link ahead of the others. */
     void deliverNewest(String from, String to) {
         for (int i = messages.size() - 1; i >= 0; i--) {
             Envelope envelope = messages.get(i);
@@ -125,14 +132,14 @@ final class PeerScript {
         throw new AssertionError("no message from " + from + " to " + to);
     }
 
-    /** It arrives, and will arrive again. */
+    /** Delivers a message, and keeps a duplicate for later delivery. */
     void deliverAndKeep(String from, String to, Class<? extends PeerMessage> kind) {
         Envelope envelope = take(from, to, kind);
         messages.add(envelope);
         member(to).receive(envelope);
     }
 
-    /** Everything on this link and back arrives, until both are silent. */
+    /** Delivers all messages on this link in both directions, until none remain. */
     void talk(String one, String other) {
         for (int i = 0; i < messages.size(); i++) {
             Envelope envelope = messages.get(i);
@@ -148,7 +155,7 @@ final class PeerScript {
         }
     }
 
-    /** Whatever is under way is lost. */
+    /** Drops all messages in flight. */
     void loseAll() {
         messages.clear();
     }
@@ -158,7 +165,7 @@ final class PeerScript {
                 message -> message.from().nodeId().equals(from) && message.to().equals(to));
     }
 
-    // ---- what is seen
+    // ---- observations
 
     List<String> holders() {
         return members.values().stream()
@@ -215,7 +222,7 @@ final class PeerScript {
         PeerNode node() {
             PeerNode running = node;
             if (running == null) {
-                throw new AssertionError(name + " does not run");
+                throw new AssertionError(name + " is not running");
             }
             return running;
         }
@@ -277,12 +284,12 @@ final class PeerScript {
         private Ticket ticket() {
             Ticket drawn = ticket;
             if (drawn == null) {
-                throw new AssertionError(name + " has wanted nothing");
+                throw new AssertionError(name + " has not requested a lease");
             }
             return drawn;
         }
 
-        @SuppressWarnings("ReferenceEquality") // each claim is a turn of its own
+        @SuppressWarnings("ReferenceEquality") // claims are compared by identity
         private void look() {
             Claim claim = node().requester().claim(SEAT);
             if (claim != null && claim != seen && Kept.isHeld(claim, now())) {

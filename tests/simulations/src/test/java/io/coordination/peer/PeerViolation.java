@@ -1,6 +1,6 @@
 package io.coordination.peer;
 
-/** Something that must hold did not. */
+/** Thrown when a walk violates an invariant. */
 final class PeerViolation extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

@@ -19,9 +19,9 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A short random interleaving of everything that can happen to one resource between peers: requests, releases, renewals,
- * crashes with loss of memory, and messages that arrive in any order, doubled, late or never. One seed decides all. A tick is
- * a millisecond; leases last two or three of them, so that everything meets everything.
+ * A short random interleaving of all events that can affect one resource between peers: requests, releases, renewals,
+ * crashes with loss of state, and messages that are reordered, duplicated, delayed or lost. The seed determines the
+ * entire walk. A tick is one millisecond, and leases last only two or three ticks, so that all kinds of events overlap.
  */
 final class PeerWalk {
 
@@ -29,13 +29,13 @@ final class PeerWalk {
 
     private static final long MICROS = 1_000;
 
-    /** More bases than are drawn in a tick. */
+    /** More than the number of bases that are issued in one tick. */
     private static final long LEAD = 200;
 
     private static final Resource SEAT = Resource.named("seat");
     private static final int MOST_MESSAGES = 60;
 
-    /** In the healed phase; what says more is told to say it in the next tick. */
+    /** The limit in the healed phase. Further messages are delivered in the next tick. */
     private static final int MOST_IN_A_TICK = 200;
 
     private final SplittableRandom random;
@@ -52,7 +52,7 @@ final class PeerWalk {
     private final int lossOneIn;
     private final int rolloutWeight;
 
-    /** What all members are to know, sooner or later. */
+    /** The list of voters that all instances will eventually have. */
     private List<String> voters;
 
     private long tick = 1_000_000;
@@ -69,7 +69,7 @@ final class PeerWalk {
         for (String node : setting.nodes()) {
             members.add(new Member(node, random.nextInt(1_000) * TICK, skewMicros()));
         }
-        // What each walk has much or little of is drawn for it: the average of everything finds less.
+        // Randomize the event weights for each walk, because uniform weights find fewer violations.
         this.active = new int[2 + random.nextInt(2)];
         for (int i = 0; i < active.length; i++) {
             active[i] = random.nextInt(members.size());
@@ -81,7 +81,7 @@ final class PeerWalk {
         this.rolloutWeight = setting.has(Also.ROLLOUTS) ? 5 + random.nextInt(40) : 0;
     }
 
-    /** The difference between clocks that members agree on has to cover the lead of a hybrid clock over its wall clock too. */
+    /** The configured clock difference must also cover the lead of a hybrid clock over its wall clock. */
     private long skewMicros() {
         int ticks = setting.clockTicks() + setting.strayTicks();
         long most = ticks * MICROS - LEAD;
@@ -100,7 +100,10 @@ final class PeerWalk {
         }
     }
 
-    /** Everything that is sent arrives, once; whoever holds lets go; then everybody must be served and nothing be left. */
+    /**
+     * Stops all faults: every message arrives exactly once, and every holder releases its lease. All instances must
+     * then be served, and no state may remain.
+     */
     void heal() {
         healed = true;
         log("healed");
@@ -112,8 +115,7 @@ final class PeerWalk {
         long end = tick + setting.healTicks();
         while (!members.stream().allMatch(Member::isServed) || !isDrained()) {
             if (tick > end) {
-                throw new PeerViolation("not everybody is served, or something is left, when the faults have stopped: "
-                        + members.stream().map(Member::inWords).toList());
+                throw new PeerViolation("an instance was not served, or state remains, after the faults have stopped: " + members.stream().map(Member::inWords).toList());
             }
             for (int i = 0; i < MOST_IN_A_TICK && !messages.isEmpty(); i++) {
                 deliver(messages.remove(0));
@@ -170,7 +172,10 @@ final class PeerWalk {
         }
     }
 
-    /** Restarts one that does not know the list of now; when all know it, and all voters are in, the list changes. */
+    /**
+     * Restarts an instance that does not have the current list. Once all instances have it and all voters have
+     * recovered, the list changes.
+     */
     private void rollOut() {
         List<Member> behind =
                 members.stream().filter(member -> !member.isRolledOut()).toList();
@@ -190,7 +195,7 @@ final class PeerWalk {
             if (changed.size() > 1) {
                 voters = setting.group(changed).voters();
                 count("rollouts");
-                log("voters shall be %s", voters);
+                log("the voters change to %s", voters);
             }
         }
     }
@@ -219,7 +224,7 @@ final class PeerWalk {
     private void deliver(Envelope envelope) {
         for (Member member : members) {
             if (member.name.equals(envelope.to()) && member.node != null) {
-                log("%s gets %s", member, envelope);
+                log("%s receives %s", member, envelope);
                 member.step((node, now) -> node.receive(envelope, now));
                 member.comeIfHinted();
             }
@@ -240,8 +245,8 @@ final class PeerWalk {
         }
     }
 
-    /** What must hold after every event. */
-    @SuppressWarnings("ReferenceEquality") // each claim is a turn of its own
+    /** Checks the invariants that must hold after every event. */
+    @SuppressWarnings("ReferenceEquality") // claims are compared by identity
     private void check() {
         Member holder = null;
         for (Member member : members) {
@@ -267,7 +272,7 @@ final class PeerWalk {
         }
     }
 
-    /** Each voter whose grant is counted excludes others, unless it has lost its memory since. */
+    /** Each voter whose grant is counted must exclude others, unless it has lost its state since. */
     private void requireExclusion(Member holder, Claim claim) {
         for (Member member : members) {
             Voter voter = member.node == null ? null : member.node.voter();
@@ -300,13 +305,13 @@ final class PeerWalk {
         messages.add(new Envelope(from, to, run, fingerprint, message));
     }
 
-    private void count(String what) {
-        counts.merge(what, 1, Integer::sum);
+    private void count(String event) {
+        counts.merge(event, 1, Integer::sum);
     }
 
-    private void log(String format, @Nullable Object... what) {
+    private void log(String format, @Nullable Object... arguments) {
         if (trace != null) {
-            trace.append(String.format(format, what)).append('\n');
+            trace.append(String.format(format, arguments)).append('\n');
         }
     }
 
@@ -318,7 +323,7 @@ final class PeerWalk {
         private long skewMicros;
         private long startedAt;
 
-        /** For how long its monotonic clock has been set back. */
+        /** The number of ticks by which its monotonic clock has been set back. */
         private long setBack;
 
         private int incarnation;
@@ -355,7 +360,7 @@ final class PeerWalk {
             return node == null ? now() : node.here(now());
         }
 
-        /** Whether it was started with the list of voters of now. */
+        /** Returns whether this instance was started with the current list of voters. */
         boolean isRolledOut() {
             return group.voters().equals(voters);
         }
@@ -364,9 +369,14 @@ final class PeerWalk {
             start(healed || random.nextInt(2) == 0);
         }
 
-        /** @param rollsOut whether it is given the list of voters of now */
+        /**
+         * Starts a new process.
+         *
+         * @param rollsOut whether it gets the current list of voters
+         */
         void start(boolean rollsOut) {
-            // Until every voter of the list is in, those that start wait: that is what previous-members is for.
+            // Until every voter on the list has recovered, starting voters must wait. That is the purpose of
+            // previous-members.
             boolean changes = rollsOut && !isRolloutOver() && setting.has(Also.ROLLOUTS);
             group = rollsOut ? setting.group(voters) : group;
             incarnation = setting.has(Also.REUSED_INCARNATIONS) ? 1 : incarnation + 1;
@@ -414,7 +424,10 @@ final class PeerWalk {
             }
         }
 
-        /** As a machine that is set back to a snapshot: it has forgotten what came since, and its wall clock shows how long. */
+        /**
+         * Simulates a machine that is restored from a snapshot. It loses all later state, and its wall clock reveals
+         * how much time has passed.
+         */
         void restore() {
             long wall = now().micros();
             int kept = 0;
@@ -437,7 +450,7 @@ final class PeerWalk {
             }
             mute = false;
             tick();
-            // Whoever acted for it before may have stopped since; whoever acts for it now asks first.
+            // The earlier user of the lease may have stopped since, and any current user renews the lease first.
             Claim claim = claim();
             if (claim != null) {
                 step((node, now) -> node.renew(request(claim.ticket, now), answer -> {}, now));
@@ -450,7 +463,7 @@ final class PeerWalk {
             }
         }
 
-        /** All that happens to a node goes through here, so that it can happen again. */
+        /** All inputs of a process pass through this method, so that they can be replayed. */
         void step(BiConsumer<PeerNode, Moment> what) {
             if (node != null) {
                 if (setting.has(Also.SNAPSHOTS)) {
@@ -469,7 +482,7 @@ final class PeerWalk {
             if (node != null && claim() == null) {
                 Ticket drawn = new Ticket(clock.next(now().micros()), process());
                 ticket = drawn;
-                log("%s wants with %s", this, ticket);
+                log("%s requests with %s", this, ticket);
                 step((node, now) -> node.acquire(request(drawn, now), answer -> {}, now));
             }
         }
@@ -506,8 +519,8 @@ final class PeerWalk {
             }
         }
 
-        /** In the healed phase: whoever holds has had its turn. */
-        @SuppressWarnings("ReferenceEquality") // each claim is a turn of its own
+        /** In the healed phase, a holder counts as served and releases its lease. */
+        @SuppressWarnings("ReferenceEquality") // claims are compared by identity
         void letGo() {
             Claim claim = claim();
             if (claim != null && claim == seen || served && claim != null && !claim.isHeld()) {
@@ -528,7 +541,7 @@ final class PeerWalk {
                             ? ""
                             : ", has a claim that is due at " + (claim.due() - here().nanos())
                                     + (claim.isHeld() ? " held" : " wanted"))
-                    + (voter == null ? "" : voter.isIn() ? ", has " + voter.size() + " records" : ", recovers")
+                    + (voter == null ? "" : voter.isIn() ? ", has " + voter.size() + " records" : ", is recovering")
                     + ", is due at " + (node.due() - now().nanos());
         }
 

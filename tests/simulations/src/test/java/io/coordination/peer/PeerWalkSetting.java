@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** What a walk is about. Immutable; prints as the expression that makes it. */
+/** The settings of a walk. Immutable. Its string form is the expression that creates it. */
 final class PeerWalkSetting {
 
     private final String expression;
@@ -23,19 +23,19 @@ final class PeerWalkSetting {
         this.way = way;
     }
 
-    /** What happens in some walks only. */
+    /** Events that occur only in some walks. */
     enum Also {
-        /** A restarted process looks like the one before. */
+        /** A restarted process reuses the incarnation of the previous one. */
         REUSED_INCARNATIONS,
         /** Voters have data directories, which survive their crashes. */
         DATA_DIRECTORIES,
-        /** Voters come and go, one in each rollout, to which every process is restarted. */
+        /** Voters are added and removed, one per rollout, and each rollout restarts every process. */
         ROLLOUTS,
-        /** Two voters come or go at once. */
+        /** Two voters are added or removed in one rollout. */
         LEAPS,
-        /** The list changes again before all voters of the one before are in. */
+        /** The list changes again before all voters of the previous list have recovered. */
         HASTE,
-        /** Machines are set back to an earlier state, as by a snapshot. */
+        /** Machines are restored to an earlier state, as from a snapshot. */
         SNAPSHOTS
     }
 
@@ -69,7 +69,7 @@ final class PeerWalkSetting {
         return but("withVoters(" + count + ")", copy -> copy.voters = count);
     }
 
-    /** Members without a vote. */
+    /** Sets the number of instances without a vote. */
     PeerWalkSetting withWorkers(int count) {
         return but("withWorkers(" + count + ")", copy -> copy.workers = count);
     }
@@ -78,17 +78,17 @@ final class PeerWalkSetting {
         return but("withLeaseTicks(" + ticks + ")", copy -> copy.leaseTicks = ticks);
     }
 
-    /** By how much some ask for more than the longest lease. */
+    /** Sets by how much some requests exceed the maximum lease. */
     PeerWalkSetting withOverlongTicks(int ticks) {
         return but("withOverlongTicks(" + ticks + ")", copy -> copy.overlongTicks = ticks);
     }
 
-    /** By how much wall clocks are agreed to differ. */
+    /** Sets the configured maximum difference between wall clocks. */
     PeerWalkSetting withClockTicks(int ticks) {
         return but("withClockTicks(" + ticks + ")", copy -> copy.clockTicks = ticks);
     }
 
-    /** By how much more than that they do differ. */
+    /** Sets by how much the wall clocks actually exceed that difference. */
     PeerWalkSetting withStrayTicks(int ticks) {
         return but("withStrayTicks(" + ticks + ")", copy -> copy.strayTicks = ticks);
     }
@@ -96,7 +96,7 @@ final class PeerWalkSetting {
     PeerWalkSetting with(Also also) {
         List<Also> more = new ArrayList<>(with);
         more.add(also);
-        return but("with(PeerWalkSetting.Also." + also + ")", copy -> copy.with = List.copyOf(more));
+        return but("with(PeerWalkSetting.Feature." + also + ")", copy -> copy.with = List.copyOf(more));
     }
 
     Recovery.Way way() {
@@ -123,7 +123,7 @@ final class PeerWalkSetting {
         return with.contains(also);
     }
 
-    /** All who ever vote, then those who never do. */
+    /** Returns all instances that ever vote, followed by those that never do. */
     List<String> nodes() {
         List<String> nodes = new ArrayList<>(mostVoters());
         for (int i = 0; i < workers; i++) {
@@ -132,7 +132,7 @@ final class PeerWalkSetting {
         return nodes;
     }
 
-    /** All who vote at some time. */
+    /** Returns all instances that vote at some time. */
     List<String> mostVoters() {
         return names(has(Also.ROLLOUTS) ? VOTERS.length() : voters);
     }
@@ -149,7 +149,7 @@ final class PeerWalkSetting {
                 workers > 0);
     }
 
-    /** The margin is less than a tick, and more than the stamps of one tick can run ahead. */
+    /** The margin is less than one tick, and more than the stamps within one tick can run ahead. */
     PeerTimes times() {
         return new PeerTimes(
                 ticks(leaseTicks),

@@ -14,7 +14,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class PeerWalkTests {
 
-    /** At least three times as many as it takes to notice a weakened rule that is not rare. {@code scripts/simulate} runs more. */
+    /**
+     * At least three times the number of seeds needed to detect any weakened rule that is not rare.
+     * {@code scripts/simulate} runs more.
+     */
     static final long SEEDS = 1_100;
 
     @ParameterizedTest(name = "{0}")
@@ -23,7 +26,7 @@ class PeerWalkTests {
         Map<String, Integer> counts = new TreeMap<>();
         Found found = WalkSearch.search(0, SEEDS, setting, WalkSearch.HEALS_ONE_IN, counts);
         assertThat(found).as(() -> found == null ? "" : found.inWords(setting)).isNull();
-        // A search that grants nothing finds nothing.
+        // A search in which nothing is granted cannot find a violation.
         assertThat(counts.get("grants")).isGreaterThan((int) SEEDS);
         assertThat(counts.get("crashes")).isGreaterThan((int) SEEDS);
         if (setting.has(Also.ROLLOUTS)) {

@@ -10,8 +10,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What {@link Explorer} does, without leaving out anything: every state of all five nodes, with every set of messages sent. For
- * narrow bounds, to compare.
+ * Performs the same search as {@link Explorer}, but without any reduction: it visits every state of all five instances,
+ * with every set of sent messages. Used with narrow bounds to cross-check the explorer.
  */
 final class PlainExplorer {
 
@@ -19,8 +19,10 @@ final class PlainExplorer {
     private static final int VOTERS = 2;
 
     /**
+     * A global state.
+     *
      * @param nodes the states of p, q, a, b, c
-     * @param token the highest base that was held
+     * @param token the highest base that has been held
      */
     private record State(int tick, List<Integer> nodes, BitSet sent, long token) {}
 
@@ -39,7 +41,8 @@ final class PlainExplorer {
             nodes.add(new LocalStates(name, bounds, envelopes));
         }
         for (String name : ExploreBounds.VOTERS) {
-            // Where voters wait, each may restart once; where one reads, it is the first.
+            // If voters recover by waiting, each may restart once. If a voter recovers by reading, only the first may
+            // restart.
             boolean restarts = bounds.way() == Recovery.Way.WAIT || name.equals("a");
             nodes.add(new LocalStates(name, restarts ? bounds : bounds.withCrashes(0), envelopes));
         }
@@ -56,7 +59,7 @@ final class PlainExplorer {
         return known.size();
     }
 
-    /** As {@link Explored#pairs}. */
+    /** See {@link Explored#pairs}. */
     long pairs() {
         return known.stream()
                 .map(state -> List.of(state.tick, state.nodes.get(0), state.nodes.get(1)))
@@ -64,7 +67,7 @@ final class PlainExplorer {
                 .count();
     }
 
-    /** As {@link Explored#seen}. */
+    /** See {@link Explored#seen}. */
     Set<List<Long>> seen() {
         return seen;
     }

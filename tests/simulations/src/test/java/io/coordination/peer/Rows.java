@@ -3,7 +3,7 @@ package io.coordination.peer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Rows of so many numbers each, compactly. */
+/** Compact storage for rows of integers with a fixed width. */
 final class Rows {
 
     private static final int IN_A_CHUNK = 1 << 16;
@@ -32,7 +32,7 @@ final class Rows {
         chunks.get(row / IN_A_CHUNK)[row % IN_A_CHUNK * width + column] = value;
     }
 
-    /** As many of its numbers as there is place for. */
+    /** Copies as many of the row's values as fit into the target. */
     void copy(int row, int[] to) {
         System.arraycopy(chunks.get(row / IN_A_CHUNK), row % IN_A_CHUNK * width, to, 0, to.length);
     }

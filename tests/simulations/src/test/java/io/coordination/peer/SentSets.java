@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-/** Sets of envelopes that one node has sent, numbered. */
+/** Numbered sets of the envelopes that one instance has sent. */
 final class SentSets {
 
     static final int EMPTY = 0;
 
-    @SuppressWarnings("ArrayRecordComponent") // there are many of them
+    @SuppressWarnings("ArrayRecordComponent") // arrays save memory, and there are many instances
     private record Bits(long[] words) {
 
         @Override
@@ -37,7 +37,11 @@ final class SentSets {
         number(new long[0]);
     }
 
-    /** @param step what adds these, under a number of its own */
+    /**
+     * Returns the number of the set with the given envelopes added.
+     *
+     * @param step the unique number of the step that adds them
+     */
     int with(int set, int step, int[] more) {
         if (more.length == 0) {
             return set;
@@ -63,7 +67,7 @@ final class SentSets {
                 || inclusions.remembered(set, other, () -> looksIncluded(sets.get(other), sets.get(set)));
     }
 
-    /** The envelopes that are in any of these. */
+    /** Returns the union of the given sets. */
     int[] all(IntStream some) {
         long[] union = new long[bitOf.size() / 64 + 1];
         some.distinct().forEach(set -> {

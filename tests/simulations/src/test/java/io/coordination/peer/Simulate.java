@@ -16,7 +16,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
-/** Searches for longer than a build can; {@code scripts/simulate} runs it. */
+/** Runs longer searches than a build can. Started by {@code scripts/simulate}. */
 public final class Simulate {
 
     private static final int BATCH = 1_000;
@@ -85,7 +85,7 @@ public final class Simulate {
         System.out.printf("%,d runs in %,.0f s (%,.1f a second): %s%n", seeds, seconds, seeds / seconds, counts);
     }
 
-    /** Median of the walks until the first finding, over several disjoint ranges of seeds. */
+    /** Prints the median number of walks until the first violation, over several disjoint ranges of seeds. */
     private void mutations(long seeds) throws InterruptedException {
         System.out.printf("| rule removed | found | walks until found, median of 5 |%n|---|---|---:|%n");
         for (Mutation mutation : Mutations.all().toList()) {

@@ -10,18 +10,23 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * Everything that one voter can have done by now. Voters hear and tell nothing but what others tell and hear from them: what one
- * does, in which order, and what it leaves for later, is independent of what the others do, but for what those it talks with
- * have sent it and received of it. So instead of one state at a time, each set here has all states that the voter can be in, with
- * what it has sent; it is narrowed when something that it has sent arrives, to the states in which that was sent.
+ * The possible behaviors of one voter up to a given time. Voters communicate only with requesters, never with each
+ * other. A voter's actions, their order, and what it defers are therefore independent of the other voters, except
+ * through the messages that it exchanges with requesters. So instead of one state at a time, each set contains all
+ * states that the voter can be in, together with the messages that it has sent. When one of its messages arrives, the
+ * set is narrowed to the states in which that message was sent.
  *
- * <p>Of two that differ in what was sent only, the one that has sent less is left out: it can do nothing that the other cannot.
- * Messages are never lost here for good, so what was sent more need never arrive.
+ * <p>If two states differ only in their sent messages, the state that has sent fewer is omitted, because it can do
+ * nothing that the other cannot. Messages are never removed here, but the additional messages need never arrive.
  */
 final class VoterSets {
 
-    /** @param inputs what was sent to the voter ever; sorted */
-    @SuppressWarnings("ArrayRecordComponent") // there are many of them
+    /**
+     * A set of states.
+     *
+     * @param inputs all messages ever sent to the voter, sorted
+     */
+    @SuppressWarnings("ArrayRecordComponent") // arrays save memory, and there are many instances
     private record Value(int tick, boolean gone, int[] inputs, long[] states) {
 
         @Override
@@ -39,7 +44,7 @@ final class VoterSets {
         }
     }
 
-    /** What a voter is in that is no more, but whose messages may still arrive. */
+    /** The state of a voter that has terminated, but whose messages may still arrive. */
     private static final int GONE = Integer.MAX_VALUE;
 
     private final LocalStates voter;
@@ -55,7 +60,11 @@ final class VoterSets {
     private final LongMap cameIn = new LongMap();
     private final LongMap covers = new LongMap();
 
-    /** @param restarts whether the voter may lose its memory by itself */
+    /**
+     * Creates the sets.
+     *
+     * @param restarts whether the voter may restart spontaneously and lose its state
+     */
     VoterSets(LocalStates voter, boolean restarts) {
         this.voter = voter;
         this.restarts = restarts;
@@ -65,7 +74,7 @@ final class VoterSets {
         return closed(0, LocalStates.NOTHING, new long[] {state(LocalStates.FIRST, SentSets.EMPTY)});
     }
 
-    /** More is sent to it. */
+    /** Returns the set after further messages have been sent to the voter. */
     int add(int set, int[] more) {
         List<Integer> key = key(set, more);
         Integer result = additions.get(key);
@@ -83,7 +92,7 @@ final class VoterSets {
         return result;
     }
 
-    /** One of these was sent by it, as is seen. */
+    /** Narrows the set to the states in which the voter has sent one of these envelopes. */
     int filter(int set, int[] envelopes) {
         List<Integer> key = key(set, envelopes);
         Integer result = filtered.get(key);
@@ -110,7 +119,7 @@ final class VoterSets {
         return result;
     }
 
-    /** What it has sent stays, and what was sent to it; it itself is no more. */
+    /** Terminates the voter. The messages that it has sent, and those sent to it, remain. */
     int restart(int set) {
         int result = restarted.get(set);
         if (result == LongMap.NONE) {
@@ -125,7 +134,7 @@ final class VoterSets {
         return result;
     }
 
-    /** A successor in this state takes its place. */
+    /** Replaces the voter with a successor in the given state. */
     int comeIn(int set, int local) {
         long key = (long) set << 32 | local;
         int result = cameIn.get(key);
@@ -140,9 +149,9 @@ final class VoterSets {
         return result;
     }
 
-    // ---- what is seen
+    // ---- observations
 
-    /** The envelopes that it may have sent. */
+    /** Returns the envelopes that the voter may have sent. */
     int[] messages(int set) {
         return messages.get(set);
     }
@@ -152,7 +161,7 @@ final class VoterSets {
         return local == GONE || voter.hasRestarted(local);
     }
 
-    /** In how many states it can be. */
+    /** Returns the number of states that the voter can be in. */
     int states(int set) {
         return sets.get(set).states.length;
     }
@@ -161,7 +170,7 @@ final class VoterSets {
         return sets.size();
     }
 
-    /** Whether whatever can become of the other set can become of this one. */
+    /** Returns whether every future of the other set is also possible from this set. */
     boolean covers(int set, int other) {
         return set == other || covers.remembered(set, other, () -> looksCovered(sets.get(other), sets.get(set)));
     }
@@ -211,7 +220,7 @@ final class VoterSets {
         return true;
     }
 
-    /** With everything that can happen at this time. */
+    /** Returns the closure of the states under all events that can occur at this time. */
     private int closed(int tick, int[] inputs, long[] states) {
         Maximal maximal = new Maximal();
         for (long state : states) {
@@ -262,7 +271,7 @@ final class VoterSets {
         return (int) state;
     }
 
-    /** For each state of the voter, the largest sets of what it has sent. */
+    /** For each state of the voter, the maximal sets of messages that it has sent. */
     private final class Maximal {
 
         private final Map<Integer, List<Integer>> sentBy = new HashMap<>();

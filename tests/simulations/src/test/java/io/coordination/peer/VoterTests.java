@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** What a single voter does, where whole processes meet it too rarely. */
+/** Tests behavior of a single voter that complete processes exercise too rarely. */
 class VoterTests {
 
     private final OneVoter a = new OneVoter();
@@ -72,7 +72,7 @@ class VoterTests {
         a.asks("behind", SEAT, 2, 4, false);
         a.pass(10);
         assertThat(a.frees("owner"))
-                .as("kept for the one that is behind")
+                .as("reserved for the waiter whose base is behind")
                 .singleElement()
                 .isInstanceOfSatisfying(
                         Stale.class, stale -> assertThat(stale.confirmsFree()).isTrue());
@@ -99,7 +99,7 @@ class VoterTests {
         }
         a.pass(1);
         assertThat(a.asks("waiter-1", SEAT, 1, 2, false))
-                .as("whoever has a place keeps it")
+                .as("a queued waiter keeps its place")
                 .hasAtLeastOneElementOfType(Queued.class);
         a.frees("waiter-2");
         assertThat(a.asks("late-1", SEAT, 3_000, 3_000, false)).hasAtLeastOneElementOfType(Queued.class);
@@ -117,7 +117,7 @@ class VoterTests {
                     assertThat(full.voter.record(another)).isNull();
                     full.pass(1);
                     return assertThat(full.asks("one", SEAT, 1, 1, true))
-                            .as("what is known goes on")
+                            .as("known resources are still served")
                             .hasExactlyElementsOfTypes(Grant.class);
                 });
     }

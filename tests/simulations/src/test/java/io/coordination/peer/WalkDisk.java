@@ -3,7 +3,7 @@ package io.coordination.peer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The data directory of one voter of a walk. It outlives a crash. */
+/** The data directory of one voter in a walk. It survives a crash. */
 final class WalkDisk {
 
     private final List<Long> writing = new ArrayList<>();
@@ -13,7 +13,7 @@ final class WalkDisk {
         return new Ceiling(stored, 2_000, writing::add);
     }
 
-    /** What is being written will be found after a crash. */
+    /** Completes the pending writes, so that they survive a crash. */
     List<Long> store() {
         List<Long> written = List.copyOf(writing);
         writing.clear();
@@ -21,7 +21,7 @@ final class WalkDisk {
         return written;
     }
 
-    /** What is being written is lost. */
+    /** Discards the pending writes. */
     void crash() {
         writing.clear();
     }

@@ -4,23 +4,25 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Runs walks until one violates something. */
+/** Runs walks until one of them violates an invariant. */
 final class WalkSearch {
 
     static final int STEPS = 320;
 
-    /** A healed phase takes ten times as long as the walk before it. */
+    /** Only some walks have a healed phase, because it takes ten times as long as the walk itself. */
     static final int HEALS_ONE_IN = 8;
 
     private WalkSearch() {}
 
     /**
-     * @param seed of the walk
-     * @param what it violates
+     * A violation found by a walk.
+     *
+     * @param seed the seed of the walk
+     * @param what the violated invariant
      */
     record Found(long seed, String what) {
 
-        /** Runs it again for its trace; with a test that fails until the shipped rules are mended. */
+        /** Reruns the walk to get its trace, and appends a test that fails until the rules are fixed. */
         String inWords(PeerWalkSetting setting) {
             PeerWalk walk = new PeerWalk(seed, setting, new TreeMap<>(), true);
             violation(walk, true);

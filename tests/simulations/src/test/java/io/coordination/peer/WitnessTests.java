@@ -15,8 +15,9 @@ import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 /**
- * Scripts for what random walks meet too rarely: each breaks an invariant where a rule is weakened, and none where the rules
- * are as shipped. Voters are a to e, others p and q.
+ * Scripts for situations that random walks reach too rarely. Each violates an invariant if a rule is weakened, and none
+ * with the shipped rules. The voters are a to e, and the workers are p and q. Each test is named after the failure that
+ * its rule prevents.
  */
 class WitnessTests {
 
@@ -197,7 +198,7 @@ class WitnessTests {
     void grantsOfDifferentBasesAreCountedTogether() {
         tokenFallsWithout("R1 bases are mixed", WAITING.withLeaseTicks(30), peers -> {
             peers.allIn();
-            // So that a's floor is above what p draws first.
+            // Raise a's floor above the first base that p will use.
             peers.ahead("q", 2);
             peers.want("q");
             peers.talk("q", "a");
@@ -251,7 +252,7 @@ class WitnessTests {
             peers.restart("a");
             peers.loseAll();
             peers.pass(5);
-            // Drawn before the voter is in, and heard afterwards.
+            // The base is chosen before the voter has recovered, and arrives afterwards.
             peers.want("q");
             peers.pass(2);
             peers.tick("a");
@@ -417,7 +418,7 @@ class WitnessTests {
         peers.talk("p", "c");
     }
 
-    // ---- changes of the voters
+    // ---- changes to the list of voters
 
     @Test
     void aVoterReadsFromThoseWhoDoNotKnowWhatItGrantedUnderTheListBefore() {
@@ -430,7 +431,7 @@ class WitnessTests {
         });
     }
 
-    /** What a rollout has to keep to: a setting, not a rule that could be weakened. */
+    /** This requirement of a rollout is a setting, not a rule that could be weakened. */
     @Test
     void theListBeforeIsTakenOutOfTheSettingsTooSoon() {
         for (Recovery.Way way : List.of(Recovery.Way.WAIT, Recovery.Way.READ_OR_WAIT)) {
@@ -438,7 +439,7 @@ class WitnessTests {
             heldUnderTheListBefore(peers);
             peers.rollOut("b", "a", "b", "c", "d");
             peers.rollOut("c", "a", "b", "c", "d");
-            // Now everybody knows the new list, but b and c are not in.
+            // All instances now have the new list, but b and c have not recovered yet.
             peers.restart("c", way);
             peers.talk("c", "a");
             peers.talk("c", "d");
@@ -460,7 +461,7 @@ class WitnessTests {
         });
     }
 
-    /** By p, with the votes of b and c, while a, d and q know the new list. */
+    /** p holds the lease with the votes of b and c, while a, d and q have the new list. */
     private static void heldUnderTheListBefore(PeerScript peers) {
         peers.allIn();
         for (String rolledOut : new String[] {"a", "d", "q"}) {
@@ -543,7 +544,7 @@ class WitnessTests {
         });
     }
 
-    // ---- words
+    // ---- helpers
 
     private static void heldByAAndB(PeerScript peers) {
         peers.allIn();
@@ -554,7 +555,7 @@ class WitnessTests {
         peers.lose("p", "c");
     }
 
-    /** By p, with all votes. */
+    /** p holds the lease with all votes, while q waits. */
     private static void heldWhileQWaits(PeerScript peers) {
         peers.allIn();
         askEveryone(peers, "p", "a", "b", "c");
@@ -597,7 +598,7 @@ class WitnessTests {
         }
     }
 
-    /** Two come in; what they tell the third is lost. */
+    /** Two voters recover, and their messages to the third are lost. */
     private static void coldStartOf(PeerScript peers, String one, String other, String third) {
         peers.pass(4);
         peers.tick(one);
@@ -615,7 +616,7 @@ class WitnessTests {
         shows(rule, setting, script, peers -> peers.holders().size() > 1);
     }
 
-    /** Whom it serves without the rule, and only then. */
+    /** Asserts that the given instance is served if, and only if, the rule is removed. */
     private static void servesWithout(
             String rule, PeerWalkSetting setting, String served, Consumer<PeerScript> script) {
         shows(rule, setting, script, peers -> peers.holders().equals(List.of(served)));
@@ -637,7 +638,7 @@ class WitnessTests {
         try {
             script.accept(shipped);
         } catch (AssertionError differently) {
-            // With the rule a message of the script is never sent: what it shows cannot happen.
+            // With the rule in place, a message that the script expects is never sent, so the violation cannot occur.
             assertThat(differently).hasMessageStartingWith("no ");
         }
         assertThat(violated.apply(shipped)).as("with %s", rule).isFalse();
