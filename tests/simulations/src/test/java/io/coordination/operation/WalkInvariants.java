@@ -9,7 +9,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What must hold in every walk, seen from outside of the machines. */
+/** The invariants of every walk, checked from outside the state machines. */
 final class WalkInvariants {
 
     private final TurnWalk walk;
@@ -48,7 +48,7 @@ final class WalkInvariants {
                 }
                 others.add(operation);
             }
-            that(!(operation.inside && operation.undoing), "a rollback runs while its body is inside: %s", operation);
+            that(!(operation.inside && operation.undoing), "a rollback runs while its body is still running: %s", operation);
         }
         that(slots <= walk.rules.concurrency(), "more run than there are slots");
         that(slotsOfAll <= walk.rules.slotsForAll(), "the slot for critical operations was taken by another one");
@@ -61,7 +61,7 @@ final class WalkInvariants {
         }
     }
 
-    /** Whether one runs within the other, or in the turn that this one has lent: at whatever depth. */
+    /** Whether the first operation runs within the other one or in a turn lent by it, at any depth. */
     private static boolean isWithin(WalkOperation one, WalkOperation other) {
         WalkOperation at = one;
         while (at != null && at != other) {
@@ -89,7 +89,10 @@ final class WalkInvariants {
         return dependency.requirement() == Dependency.Requirement.SUCCEEDED;
     }
 
-    /** What ran within another one and succeeded counts when the outermost one does, except for what shares its fate. */
+    /**
+     * A successful nested operation counts as finished only when the outermost one does, except for operations that
+     * share its outcome.
+     */
     private static boolean isOverFor(WalkOperation operation, WalkOperation other) {
         boolean sharesFate = operation.outer != null && other.outermost() == operation.outermost();
         return hasReturned(other)
@@ -101,7 +104,7 @@ final class WalkInvariants {
                         || other.lost && other.settled > 0);
     }
 
-    /** What comes after an operation may come from the same transaction, and does not wait for that. */
+    /** A dependent may come from the same transaction, so it does not wait for the transaction to complete. */
     private static boolean hasReturned(WalkOperation operation) {
         return operation.settled > 0 || operation.left;
     }
@@ -117,7 +120,9 @@ final class WalkInvariants {
         }
     }
 
-    /** By the bound that is promised: a level is worth the aging interval, critical ones come first. */
+    /**
+     * Checks the guaranteed order: one priority level equals the aging interval, and critical operations come first.
+     */
     private boolean mayComeBefore(WalkOperation one, WalkOperation other) {
         int level = one.priority.compareTo(other.priority);
         if (walk.rules.agingNanos() == 0 || one.priority == Priority.CRITICAL || other.priority == Priority.CRITICAL) {
@@ -148,12 +153,12 @@ final class WalkInvariants {
         return slots;
     }
 
-    /** What has to come first has. */
+    /** Checks that all prerequisites of an attempt have finished. */
     void checkAttempt(WalkOperation operation) {
-        that(!operation.inside && !operation.undoing, "a body begins while the same one is inside: %s", operation);
+        that(!operation.inside && !operation.undoing, "a body begins while it is already running: %s", operation);
         that(operation.told == 0 && operation.settled == 0, "a body begins after its caller was told: %s", operation);
         operation.comesAfter.forEach((dependency, other) -> {
-            that(isOverFor(operation, other), "%s began before %s was over", operation, other);
+            that(isOverFor(operation, other), "%s began before %s had finished", operation, other);
             boolean succeeded = other.hasSucceeded()
                     && (!other.undone || other.outermost().left)
                     && (other.outer == null || other.outermost().hasSucceeded() || other.outermost().settled == 0);
@@ -164,7 +169,7 @@ final class WalkInvariants {
     void checkUndo(WalkOperation operation, Step.Undo undo) {
         WalkOperation undoes = (WalkOperation) undo.undoes();
         undoing.put(operation, undoes);
-        that(!operation.inside, "a rollback runs while its body is inside: %s", operation);
+        that(!operation.inside, "a rollback runs while its body is still running: %s", operation);
         that(
                 operation.transaction == null || operation.attempt <= operation.options.retries(),
                 "a rollback runs in the transaction of its caller: %s",
@@ -172,7 +177,7 @@ final class WalkInvariants {
         for (WalkOperation other : walk.begun) {
             that(
                     !(other.inside && other.outer == operation),
-                    "a rollback runs while what ran within is inside: %s",
+                    "a rollback runs while a nested operation is still running: %s",
                     operation);
         }
         if (undoes == operation) {
@@ -230,11 +235,11 @@ final class WalkInvariants {
         }
     }
 
-    /** Only somebody more urgent is made room for. */
+    /** An operation may be evicted only for a more urgent one. */
     private void checkEvicted(WalkOperation evicted, List<WalkOperation> by) {
         that(
                 by.stream().anyMatch(operation -> operation.given.compareTo(evicted.priority) < 0),
-                "%s was evicted by none that is more urgent",
+                "%s was evicted although no submitted operation is more urgent",
                 evicted);
         that(
                 by.stream().noneMatch(operation -> needs(operation, evicted)),
@@ -282,7 +287,9 @@ final class WalkInvariants {
                         find(batch, dependency.id()) == null && !walk.lastOfId.containsKey(dependency.id()));
     }
 
-    /** Nobody waits beyond the places there are, less those that only critical ones get. */
+    /**
+     * The number of waiting operations must not exceed the capacity, less the part reserved for critical operations.
+     */
     void checkRoom(List<WalkOperation> batch) {
         that(walk.turns.book.unbegunCount() <= walk.rules.capacity(), "more wait than there are places");
         boolean hasOthers = batch.stream()
@@ -296,12 +303,12 @@ final class WalkInvariants {
                 "a place for critical operations was taken by another one");
     }
 
-    /** Everything has come to its end, and nothing is left of it. */
+    /** Checks that every operation has finished and that no state is left behind. */
     void checkEnd() {
         for (WalkOperation operation : walk.all) {
             that(operation.told == 1 && operation.settled == 1, "%s never came to its end", operation);
         }
-        that(walk.turns.book.unbegunCount() == 0, "turns are left that nobody waits for");
+        that(walk.turns.book.unbegunCount() == 0, "queued turns are left over");
         that(walk.turns.slotsTaken() == 0, "a slot is left taken");
         for (int i = 0; i < 3; i++) {
             that(
@@ -312,6 +319,6 @@ final class WalkInvariants {
         }
         that(walk.turns.book.queue.keys() == 0, "a key is left taken");
         that(walk.turns.book.active.isEmpty(), "an id is left in use");
-        that(walk.turns.book.ended.size() <= walk.rules.remembered(), "more ids are remembered than may be");
+        that(walk.turns.book.ended.size() <= walk.rules.remembered(), "more ids are remembered than the limit allows");
     }
 }

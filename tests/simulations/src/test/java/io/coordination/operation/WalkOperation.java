@@ -6,15 +6,15 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** An operation of a walk: its turn, its run, and what an observer knows of both without asking them. */
+/** An operation in a walk: its turn, its run, and what an outside observer knows about both. */
 final class WalkOperation extends Turn {
 
-    /** What a body does, one after the other. */
+    /** One of the actions that a body performs in sequence. */
     sealed interface Deed {
 
         record Work(long nanos) implements Deed {}
 
-        /** @param isAwaited whether the body goes on only when that one is over */
+        /** @param isAwaited whether the body waits for the nested operation to finish before continuing */
         record Nest(WalkOperation operation, boolean isAwaited) implements Deed {}
 
         record AwaitItself() implements Deed {}
@@ -26,7 +26,7 @@ final class WalkOperation extends Turn {
 
         record End(boolean succeeds) implements Deed {}
 
-        /** Stays inside until the walk is healed. */
+        /** Blocks until the walk is healed. */
         record Hang() implements Deed {}
     }
 
@@ -34,37 +34,40 @@ final class WalkOperation extends Turn {
     final Priority given;
 
     List<List<Deed>> attempts = List.of();
-    /** The operations that its dependencies meant when it was taken. */
+    /** The operations that its dependencies referred to when it was accepted. */
     final Map<Dependency, WalkOperation> comesAfter = new HashMap<>();
 
     boolean inside;
     boolean undoing;
     boolean isCommitting;
-    /** Ran within another one, succeeded, and was undone with it. */
+    /** Whether it ran nested in another operation, succeeded, and was rolled back with that operation. */
     boolean undone;
 
     boolean awaitsNested;
     boolean stopped;
     boolean slotReleased;
     boolean keysReleased;
-    /** Runs in a turn that was lent to it. */
+    /** Whether it runs in a turn that was lent to it. */
     boolean lent;
 
-    /** A step that a weakened machine has taken by itself. */
+    /** A step that a mutated state machine has started on its own. */
     @Nullable
     Step early;
 
-    /** Those that take part in the transaction in which its body runs, the one that was called in it first; null if there is none, or none any more. */
+    /**
+     * The operations that participate in the transaction in which its body runs, starting with the first one called in
+     * it. Null if there is no transaction or it has completed.
+     */
     @Nullable
     List<WalkOperation> transaction;
 
-    /** As {@link #transaction}, also after its end. */
+    /** Like {@link #transaction}, but retained after the transaction has completed. */
     @Nullable
     List<WalkOperation> tookPartIn;
 
-    /** Has left its body, and waits for the transaction. */
+    /** Whether its body has returned and it is waiting for the transaction. */
     boolean left;
-    /** Its transaction was rolled back, or what ran around it has failed since. */
+    /** Whether its transaction was rolled back, or an enclosing operation has since failed. */
     boolean lost;
 
     @Nullable
@@ -75,12 +78,12 @@ final class WalkOperation extends Turn {
 
     @Nullable
     OperationOutcome outcome;
-    /** Grows with each thing that happens to the body, so that what was planned before is void. */
+    /** Incremented on each event of the body, which invalidates previously scheduled events. */
     int epoch;
 
     int deed;
     int attempt;
-    /** What its body waits for. */
+    /** The operation that its body is waiting for. */
     @Nullable
     WalkOperation awaits;
 
@@ -92,7 +95,9 @@ final class WalkOperation extends Turn {
 
     @Nullable
     WalkOperation lentTo;
-    /** Those that succeeded within it, or within what succeeded within it; the last one last. */
+    /**
+     * The successful operations nested in it, directly or through other successful operations, in order of completion.
+     */
     final List<WalkOperation> toUndo = new ArrayList<>();
 
     WalkOperation(

@@ -19,7 +19,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.slf4j.LoggerFactory;
 
-/** What the log says of operations that do not go on: enough to find the line of code where they are. */
+/**
+ * Tests the warnings about stuck operations, which must contain enough information to find the line of code where they
+ * are stuck.
+ */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class WarningTests {
 
@@ -65,7 +68,7 @@ class WarningTests {
                 .toList();
     }
 
-    /** Queues an operation behind one with the key "anna", and lets it wait. */
+    /** Queues an operation behind one with the key "anna", and lets it wait for the given time. */
     private void waitBehindAnna(String key, Duration time) throws Exception {
         CountDownLatch leave = new CountDownLatch(1);
         ops.submitAndEnter(Operation.of("first", context -> {
@@ -112,7 +115,7 @@ class WarningTests {
         ops.submitAndEnter(Operation.of("stuck", context -> ops.stay()));
         ops.time.advance(SECOND.multipliedBy(2));
         assertThat(onlyWarning().getFormattedMessage())
-                .contains("stuck#1", "still runs", "PT1S", "HOLD", "coordination-operations-");
+                .contains("stuck#1", "is still running", "PT1S", "HOLD", "coordination-operations-");
         assertThat(isInside(onlyWarning(), "stay")).isTrue();
     }
 
@@ -125,7 +128,7 @@ class WarningTests {
         ops.time.advance(SECOND.multipliedBy(2));
         assertThat(onlyWarning().getFormattedMessage())
                 .startsWith("The rollback of fails")
-                .contains("still runs");
+                .contains("is still running");
         assertThat(isInside(onlyWarning(), "stay")).isTrue();
     }
 
@@ -149,7 +152,7 @@ class WarningTests {
                 .startsWith("The operation outer#1 (outer) seems to wait for one#2 (one)");
         assertThat(isInside(onlyWarning(), "get")).isTrue();
         assertThat(outer.result()).isNotDone();
-        // With its time the turn comes back, and both run.
+        // The timeout frees the turn, and both operations run
         ops.time.advance(SECOND.multipliedBy(5));
         assertThat(ops.executor.execute(ops.logs("last"))).isTrue();
         assertThat(ops.log).containsExactly("one", "other", "last");

@@ -9,39 +9,41 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one node can do next in a row of the {@link Ensemble}.
+ * The moves that one node can make next from a row of the {@link Ensemble}.
  *
- * <p>A <em>silent</em> event is the arrival of a message, or a tick, after which the node says nothing and does not begin or end to hold.
- * It commutes with whatever others do: nothing that they do takes away a message, and they learn nothing of it. It commutes with
- * time as well if it leads to the same state a tick later, which is looked at. So it may as well happen right before the next event of
- * the same node that is not silent; and if it could as well happen after that one, which is looked at too, it may wait for longer
- * still. So no rows are kept for silent events: each deed is some of them, and one that is not silent. In none of the states left
- * out does anybody begin to hold, and in each of them who holds is the same as in the row before.
+ * <p>A <em>silent</em> event is a message arrival or a tick after which the node sends nothing and neither acquires nor
+ * loses the lease. It commutes with the events of other nodes, because they never remove a message and cannot observe
+ * it. It also commutes with time if it leads to the same state one tick later, which is checked. It can therefore be
+ * postponed until just before the node's next non-silent event, and even further if it also commutes with that event,
+ * which is checked too. As a result, no rows are stored for silent events: each move consists of any number of silent
+ * events followed by one non-silent event. No node acquires the lease in an omitted state, and the holder is the same
+ * as in the preceding row.
  *
- * <p>Messages of one voter that make the same of the node are one event: that any of them was sent.
+ * <p>Messages from one voter that have the same effect on the node are merged into one event, which means that any of
+ * them was sent.
  */
 final class Deeds {
 
     /**
-     * @param row what it leads to
-     * @param events what happened, one after the other; of each, the messages that do the same
-     * @param heldBase if the node holds since then, the base; else 0
-     * @param lost whether it has lost what it held
+     * @param row the resulting row
+     * @param events the events in order, each given as the messages that have the same effect
+     * @param heldBase the token base if the node acquired the lease with this move, otherwise 0
+     * @param lost whether the node lost its lease
      */
-    @SuppressWarnings("ArrayRecordComponent") // there are many of them
+    @SuppressWarnings("ArrayRecordComponent") // Arrays save memory, because there are many instances
     record Deed(int[] row, int[][] events, long heldBase, boolean lost) {}
 
-    @SuppressWarnings("ArrayRecordComponent") // there are many of them
+    @SuppressWarnings("ArrayRecordComponent") // Arrays save memory, because there are many instances
     private record Silent(int[] row, int[][] events) {}
 
-    /** What makes the same of a node. */
+    /** A group of events that have the same effect on a node. */
     private record Event(int from, Step step, boolean isSilent, List<Integer> those) {}
 
     private final Ensemble all;
     private final boolean keepsSilent;
     private final List<Silent> silent = new ArrayList<>();
 
-    /** By the state of the node. */
+    /** The silent rows, keyed by the state of the node. */
     private final Map<Integer, List<int[]>> silentRows = new HashMap<>();
 
     private List<Deed> deeds = new ArrayList<>();
@@ -49,7 +51,7 @@ final class Deeds {
     private int who;
     private int tick;
 
-    /** @param keepsSilent whether each event is a deed of its own */
+    /** @param keepsSilent whether every event is a separate move */
     Deeds(Ensemble all, boolean keepsSilent) {
         this.all = all;
         this.keepsSilent = keepsSilent;
@@ -153,7 +155,7 @@ final class Deeds {
         return tick == all.bounds().ticks() || isSame(step, node.step(local, event, tick + 1));
     }
 
-    /** Whether one of the silent events before could as well happen after the one that is not. */
+    /** Whether one of the preceding silent events could equally happen after the non-silent event. */
     private boolean isLaterAsWell(int first, int[][] events, Step step) {
         int last = events.length - 1;
         for (int left = 0; left < last; left++) {
@@ -187,7 +189,7 @@ final class Deeds {
         return other != null && one.number() == other.number();
     }
 
-    /** Null if they differ in what they do here. */
+    /** Returns the step that all given events cause in this state, or null if their effects differ. */
     private @Nullable Step step(int local, int[] those) {
         Step same = node.step(local, those[0], tick);
         for (int one : those) {

@@ -16,17 +16,18 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A fingerprint of everything that a machine of the protocol remembers: the values of all its fields, and of what they refer
- * to. Two states with the same fingerprint are taken for the same.
+ * A fingerprint of the entire state of a protocol state machine: the values of all its fields and of the objects that
+ * they refer to. Two states with the same fingerprint are treated as equal.
  */
 final class Digest {
 
     private static final Map<Class<?>, List<Part>> PARTS = new ConcurrentHashMap<>();
 
     /**
-     * What only goes into the answer to the one who wants: no message and no grant depends on it. And what depends on whether
-     * all have answered: when to ask again, which is after a third of a lease anyway where that is less than {@code retry},
-     * and whom to ask, which is everybody anyway as long as nobody has granted. And the last look at clocks that never jump.
+     * Fields that are omitted. Some affect only the response to the caller, so no message or grant depends on them.
+     * Others depend on whether all voters have responded: the time of the next request, which is after a third of a
+     * lease anyway if that is less than {@code retry}, and its recipients, which are all voters anyway as long as none
+     * has granted. The last clock reading is omitted because the clocks never jump.
      */
     private static final Set<String> IDLE = Set.of(
             "Vote.holder",
@@ -39,14 +40,17 @@ final class Digest {
             "Requester.confirmations",
             "PeerNode.lastLook");
 
-    /** While there is no attempt to answer, or it is held: when it would be given up, and who is in the way. */
+    /**
+     * Fields that are omitted while no attempt awaits a response or the lease is held: when the attempt would be
+     * abandoned, and which request blocks it.
+     */
     private static final Set<String> OF_AN_ATTEMPT = Set.of("Replies.calledAt", "Vote.queued", "Vote.behindEarlier");
 
     private static final int NULL = 1;
     private static final int SEEN = 2;
     private static final int FUNCTION = 3;
 
-    /** Machines refer to each other; each is taken in once. */
+    /** The objects already visited. State machines refer to each other, and each is included only once. */
     private final Set<Object> seen;
 
     private final Set<String> idle = new HashSet<>();
@@ -87,7 +91,7 @@ final class Digest {
         } else if (value instanceof Record) {
             addFields(value);
         } else if (!value.getClass().getName().startsWith("io.coordination")) {
-            throw new IllegalArgumentException("what of " + value.getClass() + " is to be compared?");
+            throw new IllegalArgumentException("Cannot compute a digest of " + value.getClass());
         } else if (seen.add(value)) {
             addFields(value);
         } else {
@@ -136,7 +140,7 @@ final class Digest {
 
     private void addFields(Object value) {
         if (value instanceof Recovery recovery && recovery.isIn()) {
-            // What it was told counts until it is in.
+            // The responses that a recovering voter has received matter only until it has rejoined
             add(recovery.coldVector());
             return;
         }
@@ -151,7 +155,7 @@ final class Digest {
         }
     }
 
-    /** Of a claim in this state, some things are not looked at before they are set anew. */
+    /** Ignores the fields that a claim in its current state does not read before overwriting them. */
     private void leaveOut(Claim claim, List<Part> parts) {
         for (Part part : parts) {
             String name = part.name;
@@ -187,7 +191,7 @@ final class Digest {
     private static boolean isLeftOut(Field field) {
         Class<?> type = field.getType();
         boolean isSetting = type == PeerGroup.class || type == PeerTimes.class;
-        // Timers follow from the records and claims, and number their changes.
+        // Timers are derived from the records and claims, and contain change counters
         return isSetting || type == Timers.class || type == Outbox.class || IDLE.contains(name(field));
     }
 }

@@ -6,27 +6,28 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All nodes together, at one time: the requesters and what is known of the voters. A row of numbers stands for many states: those
- * of the requesters, with any of the states that each voter can be in ({@link VoterSets}). While a voter that has lost its memory
- * reads from the others, it depends on them: then its state is one number of its own, and what it was before is left as what it may
- * have sent. When it is in, it is again like the others.
+ * The state of all nodes at one time: the requesters and what is known about the voters. A row of numbers represents
+ * many states, namely the states of the requesters combined with any of the states that each voter can be in
+ * ({@link VoterSets}). While a restarted voter reads from the others, it depends on them. Its state is then stored as a
+ * separate number, and its earlier states remain only as the messages that it may have sent. Once it has rejoined, it
+ * is treated like the other voters again.
  */
 final class Ensemble {
 
-    // What a row says.
-    /** The state of the requester; the next is that of the other. */
+    // The columns of a row
+    /** The state of the first requester, followed by that of the second. */
     static final int REQUESTER = 0;
 
-    /** The state of the voter {@code a} while it reads, or {@link #NONE}. */
+    /** The state of the voter {@code a} while it reads from the others, or {@link #NONE}. */
     static final int REBORN = 2;
 
-    /** The set of states of the first voter; then those of the others. */
+    /** The state set of the first voter, followed by those of the other voters. */
     static final int VOTERS = 3;
 
-    /** The highest base of all that were held. */
+    /** The highest token base that has been held. */
     static final int TOKEN = 6;
 
-    /** The requester that held last, from 1; for counting only. */
+    /** The requester that held the lease last, numbered from 1. Used only for statistics. */
     static final int HELD_BY = 7;
 
     static final int WIDTH = 8;
@@ -54,7 +55,7 @@ final class Ensemble {
             requesters[i] = new LocalStates(ExploreBounds.REQUESTERS.get(i), bounds, envelopes);
         }
         first = new LocalStates(ExploreBounds.VOTERS.get(0), bounds, envelopes);
-        // Voters that do the same share what is known of them, under the name of one.
+        // Voters that behave identically share their state sets, under the name of one of them
         voters[0] = new VoterSets(first, !reads);
         voters[1] = reads
                 ? new VoterSets(new LocalStates(ExploreBounds.VOTERS.get(1), bounds.withCrashes(0), envelopes), false)
@@ -86,9 +87,9 @@ final class Ensemble {
         return voters[which];
     }
 
-    // ---- what can arrive
+    // ---- Messages that can arrive
 
-    /** What a voter may have sent to one of the nodes that have a number of their own. */
+    /** Returns the messages that a voter may have sent to one of the individually tracked nodes. */
     int[] messages(int[] row, int from, int who) {
         int set = row[VOTERS + from];
         long key = (long) set << 8 | from << 4 | who;
@@ -108,9 +109,9 @@ final class Ensemble {
         return who == REBORN ? envelopes.isToVoter(message, 0) : envelopes.isToRequester(message, who);
     }
 
-    // ---- what changes a row
+    // ---- Row transitions
 
-    /** It is seen that the voter has sent one of these. */
+    /** Records that the voter must have sent one of the given messages. */
     void arrived(int[] row, int from, int[] messages) {
         int[] sent = new int[messages.length];
         for (int i = 0; i < sent.length; i++) {
@@ -141,7 +142,7 @@ final class Ensemble {
         return next;
     }
 
-    /** The first voter loses its memory, where that is an event of its own. */
+    /** Restarts the first voter, which loses its memory, if that is modeled as a separate event. */
     int @Nullable [] afterRestart(int[] row, int tick) {
         LocalStates.Step step = reads && row[REBORN] == NONE && !voters[0].hasRestarted(row[VOTERS])
                 ? first.step(LocalStates.FIRST, LocalStates.RESTART, tick)
@@ -155,15 +156,18 @@ final class Ensemble {
         return next;
     }
 
-    /** The voter that was reading votes again; what it may have sent before is sent. */
+    /** Lets the reading voter vote again. The messages that it may have sent earlier remain sent. */
     void comeIn(int[] row) {
         row[VOTERS] = voters[0].comeIn(row[VOTERS], row[REBORN]);
         row[REBORN] = NONE;
     }
 
-    // ---- comparing rows
+    // ---- Row comparison
 
-    /** Whether whatever can become of the other can become of this one; the requesters are in the same states. */
+    /**
+     * Whether every future of the other row is also possible from this row. The requesters must be in the same states
+     * in both.
+     */
     boolean covers(int[] row, int[] other) {
         return row[TOKEN] >= other[TOKEN] && coversVoters(row, other);
     }
@@ -177,7 +181,7 @@ final class Ensemble {
         return true;
     }
 
-    /** How many ways there are to rename the voters without a difference. */
+    /** Returns the number of voter renamings under which the model is symmetric. */
     int renamings() {
         return reads ? Envelopes.KEEPING_FIRST : Envelopes.ALL;
     }
@@ -196,7 +200,7 @@ final class Ensemble {
         return other;
     }
 
-    /** In how many states the voters can be. */
+    /** Returns the number of combined states that the voters can be in. */
     double combinations(int[] row) {
         double product = 1;
         for (int i = 0; i < COUNT; i++) {
@@ -205,7 +209,7 @@ final class Ensemble {
         return product;
     }
 
-    /** In how many states the nodes themselves were. */
+    /** Returns the number of distinct states of the individual nodes. */
     int nodeStates() {
         return requesters[0].size() + requesters[1].size() + first.size();
     }

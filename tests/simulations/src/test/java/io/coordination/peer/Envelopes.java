@@ -14,15 +14,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Numbers for envelopes, the same for those that are equal, and what they are when the voters change names. */
+/**
+ * Assigns numbers to envelopes, with the same number for equal envelopes, and maps them under a renaming of the voters.
+ */
 final class Envelopes {
 
-    /** All ways to rename three voters; the first leaves them as they are. */
+    /** All permutations of three voters. The first is the identity. */
     private static final int[][] RENAMINGS = {{0, 1, 2}, {0, 2, 1}, {1, 0, 2}, {2, 1, 0}, {1, 2, 0}, {2, 0, 1}};
 
     static final int SAME = 0;
 
-    /** How many there are; of those that leave the first voter as it is, {@link #KEEPING_FIRST}. */
+    /** The number of renamings. {@link #KEEPING_FIRST} is the number of those that leave the first voter unchanged. */
     static final int ALL = RENAMINGS.length;
 
     static final int KEEPING_FIRST = 2;
@@ -36,7 +38,7 @@ final class Envelopes {
     private final List<Integer> to = new ArrayList<>();
     private final LongMap renamed = new LongMap();
 
-    /** Everybody is in the same group. */
+    /** All nodes are in the same group. */
     Envelopes(long fingerprint) {
         this.fingerprint = fingerprint;
     }
@@ -67,26 +69,26 @@ final class Envelopes {
         return to.get(number) == FIRST_VOTER + which;
     }
 
-    /** Without what nothing depends on, see {@link Digest}: it only goes into the answers to those who want. */
+    /** Clears the fields that affect only the responses to callers; see {@link Digest}. */
     static PeerMessage withoutAsides(PeerMessage message) {
         if (message instanceof Grant one) {
             return new Grant(one.resource(), one.echo(), one.standing(), one.base(), false);
         }
         if (message instanceof Queued one) {
-            // One name for all holders, so that a blocked attempt is still refused at once
+            // Use one name for all holders, so that a blocked attempt is still refused immediately
             ProcessId holder = new ProcessId("holder", 1);
             return new Queued(one.resource(), one.echo(), one.standing(), Duration.ZERO, holder, one.behindEarlier());
         }
         return message;
     }
 
-    // ---- other names
+    // ---- Renaming
 
     static int renamedVoter(int which, int renaming) {
         return RENAMINGS[renaming][which];
     }
 
-    /** The renaming that exchanges two. */
+    /** Returns the renaming that swaps two voters. */
     static int exchange(int one, int other) {
         for (int i = 0; i < ALL; i++) {
             int third = 3 - one - other;
@@ -97,7 +99,7 @@ final class Envelopes {
         throw new IllegalArgumentException();
     }
 
-    /** The renaming that does one and then the other. */
+    /** Returns the renaming that applies the first renaming and then the second. */
     static int composed(int first, int second) {
         for (int i = 0; i < ALL; i++) {
             boolean same = true;

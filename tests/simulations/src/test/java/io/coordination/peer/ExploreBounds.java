@@ -5,21 +5,23 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * How far an exploration goes. There are three voters and two requesters without a vote; all clocks show the same.
+ * The bounds of an exploration. There are three voters and two requesters without a vote, and all clocks show the same
+ * time.
  *
- * @param asks how often each requester may want the lease
- * @param says how often each requester may speak: ask, ask again, renew, yield, or say that it is free
- * @param ticks how often time passes
- * @param leaseTicks how long a lease lasts; so long a voter that waits keeps silent after a restart
- * @param crashes how often a voter may lose its memory, 0 or 1: the first one, where it reads; any of them, where they wait
- * @param way how it comes to vote again
+ * @param requests how often each requester may request the lease
+ * @param sends how often each requester may send messages: to request, retry, renew, yield or release
+ * @param ticks the number of times that the clocks advance
+ * @param leaseTicks the duration of a lease, which is also how long a waiting voter abstains after a restart
+ * @param crashes how often a voter may lose its memory, 0 or 1. If voters recover by reading, only the first one may
+ *     restart; if they wait, any of them may
+ * @param way how a restarted voter recovers its vote
  */
 record ExploreBounds(int asks, int says, int ticks, int leaseTicks, int crashes, Recovery.Way way) {
 
     static final List<String> VOTERS = List.of("a", "b", "c");
     static final List<String> REQUESTERS = List.of("p", "q");
 
-    /** Times begin high enough that what lies before the beginning is not negative. */
+    /** The clocks start high enough that times before the start are not negative. */
     private static final long FIRST_TICK = 1_000;
 
     ExploreBounds with(Recovery.Way other) {
@@ -44,7 +46,7 @@ record ExploreBounds(int asks, int says, int ticks, int leaseTicks, int crashes,
 
     String inWords() {
         return String.format(
-                "each of two asks %d times and speaks %d times, %d ticks, leases of %d, %s",
+                "each of two requesters requests %d times and sends %d times, %d ticks, leases of %d," + " %s",
                 asks,
                 says,
                 ticks,
@@ -60,7 +62,9 @@ record ExploreBounds(int asks, int says, int ticks, int leaseTicks, int crashes,
         return new PeerGroup(VOTERS, Duration.ofNanos(lease()), Duration.ofNanos(PeerWalk.TICK), true);
     }
 
-    /** Voters exclude for as long as a lease lasts, the margin is just below a tick; records are not forgotten. */
+    /**
+     * Voters exclude others for the duration of a lease, the margin is just under one tick, and records never expire.
+     */
     PeerTimes times() {
         return new PeerTimes(
                 lease(),

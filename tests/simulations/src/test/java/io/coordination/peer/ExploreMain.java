@@ -9,24 +9,24 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
 
-/** Explorations that are too long for a build; {@code scripts/simulate --explore} runs them. */
+/** Explorations that take too long for a build. {@code scripts/simulate --explore} runs them. */
 final class ExploreMain {
 
     private ExploreMain() {}
 
-    /** @return whether nothing was found that should not be */
+    /** @return whether all explorations of the unmodified code completed without a violation */
     static boolean run(ExecutorService threads) throws InterruptedException {
         long begun = System.nanoTime();
         List<Future<Boolean>> asShipped = new ArrayList<>();
         for (ExploreBounds bounds : ExploreSettings.large()) {
             asShipped.add(threads.submit(() -> {
-                Explored seen = report("as shipped", bounds);
+                Explored seen = report("unmodified", bounds);
                 return seen.complete() && seen.violation() == null;
             }));
         }
         boolean fine = areFine(asShipped);
-        System.out.printf("all of these: %,.0f s%n", (System.nanoTime() - begun) / 1e9);
-        // One after another, as a mutant holds for all threads
+        System.out.printf("total: %,.0f s%n", (System.nanoTime() - begun) / 1e9);
+        // Run sequentially, because a mutant applies to all threads
         Stream.concat(ExploreSettings.weakened().stream(), ExploreSettings.rarer().stream())
                 .forEach(one -> one.mutation().mutant().run(() -> report(one.toString(), one.bounds())));
         return fine;
@@ -52,19 +52,17 @@ final class ExploreMain {
         double busy = (ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - worked) / 1e9;
         StringBuilder text = new StringBuilder();
         text.append(String.format(
-                "%s: %s%n    %s after %,d rows, %,.1f s (on a processor %,.1f s), %,d ways from one to another%n",
+                "%s: %s%n    %s after %,d rows, %,.1f s (CPU time %,.1f s), %,d moves%n",
                 name,
                 bounds.inWords(),
-                seen.violation() == null ? "nothing found, nothing left," : seen.violation(),
+                seen.violation() == null ? "complete without a violation" : seen.violation(),
                 seen.rows(),
                 seconds,
                 busy,
                 seen.deeds()));
         if (seen.violation() == null) {
             text.append(String.format(
-                    "    %,d rows kept stand for %.2g states; %,d states of nodes; somebody holds in %,d rows;"
-                            + " came to hold %,d times, after the other %,d times; lost %,d times, ended in %,d rows;"
-                            + " %,d states of voters that came in again%n",
+                    "    %,d retained rows represent %.2g states; %,d node states; the lease is held" + " in %,d rows; acquired %,d times, %,d of them after the other requester; lost %,d" + " times, expired in %,d rows; %,d states of rejoined voters%n",
                     seen.kept(),
                     seen.states(),
                     seen.nodeStates(),

@@ -2,16 +2,16 @@ package io.coordination.peer;
 
 import java.util.List;
 
-/** How far explorations go: in each build, and when there is time. */
+/** The bounds of the explorations that run in each build, and of the longer ones. */
 final class ExploreSettings {
 
     static final ExploreBounds WAITING = new ExploreBounds(1, 2, 1, 2, 1, Recovery.Way.WAIT);
     static final ExploreBounds READING = new ExploreBounds(1, 1, 1, 2, 1, Recovery.Way.READ_OR_WAIT);
 
-    /** Nobody restarts, no time passes, but each may come a second time. */
+    /** No voter restarts and no time passes, but each requester may request the lease twice. */
     static final ExploreBounds OFTEN = new ExploreBounds(2, 3, 0, 2, 0, Recovery.Way.WAIT);
 
-    /** A rule without which the exploration finds something, and where. */
+    /** A weakened rule, and the bounds within which the exploration detects it. */
     record Weakened(Mutation mutation, ExploreBounds bounds) {
 
         @Override
@@ -27,10 +27,10 @@ final class ExploreSettings {
                 WAITING.withTicks(3), WAITING.withAsks(2).withSays(3), READING.withTicks(3), READING.withSays(2));
     }
 
-    /** Found in a build. */
+    /** Returns the weakened rules that are detected in a build. */
     static List<Weakened> weakened() {
         return List.of(
-                weakened("R1 one voter less", WAITING),
+                weakened("R1 the quorum is one voter short", WAITING),
                 weakened("R3 grants from before its FREE count", OFTEN),
                 weakened("R6 a holder yields too", WAITING),
                 weakened("V1 the voter prefers the earlier ticket", WAITING),
@@ -40,19 +40,19 @@ final class ExploreSettings {
                 weakened("S3 one answer less", READING));
     }
 
-    /** Those that take longer, or are not found within these bounds. */
+    /** Returns the weakened rules that take longer to detect, or are not detected within these bounds. */
     static List<Weakened> rarer() {
         return List.of(
-                weakened("V2 excludes for a tick less", WAITING),
+                weakened("V2 the exclusion is one tick short", WAITING),
                 weakened("V4 a FREE matches the owner only", OFTEN),
-                weakened("R2 counts from the receipt", WAITING.withTicks(2)),
+                weakened("R2 the lease counts from the receipt", WAITING.withTicks(2)),
                 weakened("R3 grants from before its yield count", WAITING),
                 weakened("GRANT without the incarnations it knows", READING.withSays(2)),
                 weakened("S4 leases are not adopted", READING.withSays(2)),
                 weakened("V3 a pushed grant echoes a newer stamp", WAITING.withTicks(2)),
-                weakened("R4 the deadline by a timer that is late", WAITING.withTicks(2)),
-                weakened("R5 FREE before it stops", WAITING),
-                weakened("R1 messages count, not voters", WAITING));
+                weakened("R4 the deadline uses a late timer", WAITING.withTicks(2)),
+                weakened("R5 FREE is sent before the holder stops", WAITING),
+                weakened("R1 messages are counted instead of voters", WAITING));
     }
 
     private static Weakened weakened(String rule, ExploreBounds bounds) {

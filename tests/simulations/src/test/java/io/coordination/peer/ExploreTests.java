@@ -10,12 +10,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every state within narrow bounds; {@code scripts/simulate --explore} goes further. */
+/** Explores every state within narrow bounds. {@code scripts/simulate --explore} uses wider bounds. */
 class ExploreTests {
 
     private static final ExploreBounds NO_TIME = new ExploreBounds(1, 1, 0, 2, 0, Recovery.Way.WAIT);
 
-    /** A lease ends, and a voter is in again, with the first tick. */
+    /** A lease expires and a restarted voter rejoins with the first tick. */
     private static final ExploreBounds SHORT = new ExploreBounds(1, 1, 1, 1, 1, Recovery.Way.WAIT);
 
     @Test
@@ -55,7 +55,9 @@ class ExploreTests {
         return ExploreSettings.weakened();
     }
 
-    /** Who can hold what when, after which token; and in which states the two requesters can be together. */
+    /**
+     * Compares which requester can hold which token at which time, and which pairs of requester states are reachable.
+     */
     @Test
     @Tag("system")
     void setsOfStatesHaveWhatGoingThroughAllOfThemHas() {

@@ -5,23 +5,23 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an {@link Explorer} has come to.
+ * The result of an {@link Explorer} run.
  *
- * @param rows all of them, those that were covered later included
- * @param pairs pairs of states of the requesters, at each time
- * @param kept those that stand for all
- * @param states for how many states the rows stand that were kept
- * @param deeds ways from one to another
- * @param grants deeds by which somebody came to hold it
- * @param handOvers those of them where the other one held it before
- * @param losses deeds by which somebody lost it
- * @param holding rows in which somebody holds it
- * @param ended rows in which somebody's lease has run out
- * @param cameIn states of a voter that has lost its memory and votes again
- * @param nodeStates states of both requesters and of a voter
- * @param seen in all rows: the tick, who holds it with which base, and the highest base
- * @param complete whether there is nothing left
- * @param path what led to the violation
+ * @param rows the number of rows, including those that were covered later
+ * @param pairs the number of pairs of requester states, counted for each tick
+ * @param kept the number of retained rows, which cover all others
+ * @param states the number of states that the retained rows represent
+ * @param moves the number of transitions between rows
+ * @param grants the number of moves in which a requester acquired the lease
+ * @param handOvers the number of those grants for which the other requester was the previous holder
+ * @param losses the number of moves in which a requester lost the lease
+ * @param holding the number of rows in which a requester holds the lease
+ * @param ended the number of rows in which a requester's lease has expired
+ * @param rejoined the number of states of a voter that has restarted and votes again
+ * @param nodeStates the number of states of both requesters and one voter
+ * @param seen for all rows, the tick, the holder with its base, and the highest base
+ * @param complete whether all states were explored
+ * @param path the events that led to the violation
  */
 record Explored(
         long rows,

@@ -9,25 +9,26 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Goes through everything that three voters and two requesters can come to within {@link ExploreBounds}, tick by tick, and looks
- * for two that hold, and for a token that does not rise. Messages arrive in any order, at any time, any number of times, or never.
+ * Explores, tick by tick, every state that three voters and two requesters can reach within {@link ExploreBounds}, and
+ * searches for two simultaneous holders and for a token that does not increase. Messages arrive in any order, at any
+ * time, any number of times, or never.
  *
- * <p>Of two rows with the same states of the requesters, one is left out if whatever can become of it can become of the other:
- * see {@link Ensemble#covers}. So are rows that differ in the names of voters only.
+ * <p>If two rows have the same requester states, one is omitted if all its futures are also possible from the other;
+ * see {@link Ensemble#covers}. Rows that differ only in the names of the voters are merged too.
  */
 final class Explorer {
 
-    /** How to leave out what need not be looked at; the tests compare. */
+    /** The state space reductions, which the tests compare with each other. */
     enum Reduction {
-        /** Nothing but rows that others cover. */
+        /** Omits only the rows that other rows cover. */
         NONE,
-        /** No rows for silent events. */
+        /** Also stores no rows for silent events. */
         SILENT,
-        /** And voters without names. */
+        /** Also treats the voters as interchangeable. */
         ALL
     }
 
-    // What is kept of a row beside itself.
+    // Additional columns that are stored with each row
     private static final int NEXT = Ensemble.WIDTH;
     private static final int PARENT = NEXT + 1;
     private static final int WHO = NEXT + 2;
@@ -50,7 +51,7 @@ final class Explorer {
     private final List<int[][]> events = new ArrayList<>();
     private final Set<List<Long>> seen = new HashSet<>();
 
-    /** The rows of this tick, by the states of the nodes that have a number of their own. */
+    /** The rows of the current tick, indexed by the states of the individually tracked nodes. */
     private LongMap index = new LongMap();
 
     private final List<Integer> heads = new ArrayList<>();
@@ -114,7 +115,7 @@ final class Explorer {
                 path);
     }
 
-    /** Compares, for the nodes, what follows from states that look the same; how many steps were compared. */
+    /** Verifies for each node that states with equal digests behave equally. Returns the number of steps compared. */
     long compareWays() {
         return (long) all.node(0).compareWays()
                 + all.node(1).compareWays()
@@ -190,7 +191,7 @@ final class Explorer {
         return all.node(which).isHeld(row[Ensemble.REQUESTER + which], tick);
     }
 
-    /** By which renaming the numbers are least. */
+    /** Returns the renaming that produces the lexicographically smallest row. */
     private int least(int[] row) {
         int least = Envelopes.SAME;
         int[] best = row;
@@ -215,7 +216,7 @@ final class Explorer {
         return head;
     }
 
-    /** Whether another covers it; those that it covers are left out from now on. */
+    /** Returns whether another row covers the given row. Rows that the given row covers are omitted from now on. */
     private boolean isCovered(int[] row, int head) {
         int before = END;
         int at = heads.get(head);
@@ -268,7 +269,10 @@ final class Explorer {
         return row;
     }
 
-    /** What happened, under the names of the first row; what voters do by themselves follows from what arrives. */
+    /**
+     * Returns the events that led to the last row, using the voter names of the first row. The voters' own steps can be
+     * inferred from the messages that arrive.
+     */
     private List<String> path() {
         List<Integer> way = new ArrayList<>();
         for (int at = rows.size() - 1; at != END; at = rows.get(at, PARENT)) {
@@ -296,6 +300,6 @@ final class Explorer {
             return name + " " + LocalStates.EVENTS.get(-1 - event);
         }
         Envelope envelope = all.envelopes().get(all.envelopes().renamed(event, naming));
-        return name + " gets from " + envelope.from() + " " + envelope.message();
+        return name + " receives from " + envelope.from() + " " + envelope.message();
     }
 }

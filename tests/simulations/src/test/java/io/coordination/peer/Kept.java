@@ -4,19 +4,19 @@ import io.coordination.lock.Resource;
 import io.coordination.time.Moment;
 import java.lang.reflect.Field;
 
-/** What a member keeps in mind, which no user can see. */
+/** Gives tests access to the internal state of a member, which is not visible to users. */
 public final class Kept {
 
     private Kept() {}
 
-    /** How many processes wait for the resource at its vote. */
+    /** Returns the number of processes that are waiting for the resource at this member's voter. */
     public static int waiting(PeerLeaseStore member, Resource resource) {
         Voter voter = node(member).voter();
         VoterRecord record = voter == null ? null : voter.record(resource);
         return record == null ? 0 : record.waiting();
     }
 
-    /** Whether the process may act as the holder, by the larger of its two clocks. */
+    /** Whether the process may act as the holder, according to whichever of its two clocks has advanced more. */
     static boolean isHeld(Claim claim, Moment now) {
         return !claim.over && claim.countsFrom != null && now.nanosSince(claim.countsFrom) < claim.authority();
     }

@@ -10,7 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A real node, with what surrounds it: who wants something of it, and what it has sent. */
+/**
+ * A real node together with its environment: the caller that makes requests, and the messages that the node has sent.
+ */
 final class LiveNode {
 
     private static final Resource SEAT = Resource.named("seat");
@@ -37,7 +39,7 @@ final class LiveNode {
         this.envelopes = envelopes;
         this.group = bounds.group();
         this.times = bounds.times();
-        // The group has been there for long: voters are in.
+        // Start early enough that the voters have already joined
         node = start(Recovery.Way.WAIT, -bounds.leaseTicks() - 1);
         node.tick(ExploreBounds.at(0));
         sent.clear();
@@ -58,14 +60,14 @@ final class LiveNode {
         return new ProcessId(name, 1 + crashes);
     }
 
-    /** Whether it can happen, within the bounds. */
+    /** Applies an event, and returns whether it is possible within the bounds. */
     boolean apply(int event, int tick) {
         int before = sent.size();
         if (!happens(event, tick)) {
             return false;
         }
         if (hinted) {
-            // Whoever wants it comes for it at once.
+            // A woken caller retries immediately
             hinted = false;
             Ticket own = ticket;
             if (own != null && node.requester().claim(SEAT) != null) {
@@ -119,7 +121,7 @@ final class LiveNode {
                 .value();
     }
 
-    // ---- what is seen of it
+    // ---- Observable state
 
     boolean isIn() {
         return node.isIn();
@@ -129,7 +131,7 @@ final class LiveNode {
         return crashes > 0;
     }
 
-    /** At which ticks it holds, unless something happens: a bit for each. */
+    /** Returns a bit for each tick at which the node holds the lease unless another event occurs. */
     long heldAt() {
         Claim claim = node.requester().claim(SEAT);
         long heldAt = 0;
@@ -149,7 +151,7 @@ final class LiveNode {
         return claim == null || !claim.isHeld() ? 0 : claim.ticket.micros();
     }
 
-    /** What it has sent since it was last asked. */
+    /** Returns the messages that the node has sent since the last call. */
     int[] takeSent() {
         int[] numbers =
                 sent.stream().mapToInt(envelopes::number).sorted().distinct().toArray();

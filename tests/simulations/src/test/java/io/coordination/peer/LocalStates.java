@@ -10,23 +10,23 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The states that one node can be in, and what an event makes of each. A node does what it does because of its state, the event
- * and the time alone: so each step is done once, with the real {@link PeerNode} in the state that a first history of events
- * has led to, and remembered.
+ * The states that one node can be in, and the effect of each event on them. A node's behavior depends only on its
+ * state, the event and the time. Each step is therefore computed once and cached, using a real {@link PeerNode} that is
+ * brought into the state by replaying the first history that reached it.
  */
 final class LocalStates {
 
-    // Events that are no message; a message is its number.
+    // Events other than messages; a message is identified by its number
     static final int TICK = -1;
     static final int WANT = -2;
     static final int RELEASE = -3;
     static final int RENEW = -4;
     static final int RESTART = -5;
 
-    /** These in words, in this order. */
-    static final List<String> EVENTS = List.of("has a tick", "wants", "releases", "renews", "restarts");
+    /** The descriptions of these events, in the same order. */
+    static final List<String> EVENTS = List.of("ticks", "wants", "releases", "renews", "restarts");
 
-    /** The state before anything has happened. */
+    /** The initial state. */
     static final int FIRST = 0;
 
     static final int[] NOTHING = {};
@@ -36,13 +36,13 @@ final class LocalStates {
     private static final int TICK_BITS = 8;
 
     /**
-     * What an event makes of a state; equal ones are the same.
+     * The effect of an event on a state. Equal steps are represented by the same object.
      *
-     * @param number of its own
-     * @param next the state, the same one if nothing changes
-     * @param sent the numbers of the envelopes that it sends
+     * @param number the unique number of the step
+     * @param next the resulting state, which is the same state if nothing changes
+     * @param sent the numbers of the envelopes that the node sends
      */
-    @SuppressWarnings("ArrayRecordComponent") // there are many of them
+    @SuppressWarnings("ArrayRecordComponent") // Arrays save memory, because there are many instances
     record Step(int number, int next, int[] sent) {
 
         boolean isNothing(int state) {
@@ -50,7 +50,7 @@ final class LocalStates {
         }
     }
 
-    /** A state as it is remembered: how it was reached first, and what is to be seen of it. */
+    /** A cached state: how it was first reached, and its observable properties. */
     private record Known(
             int before, int event, int tick, long heldAt, long base, long tenure, boolean isIn, boolean hasRestarted) {}
 
@@ -60,7 +60,9 @@ final class LocalStates {
     private final Map<Digest.Value, Integer> numbers = new HashMap<>();
     private final List<Known> known = new ArrayList<>();
 
-    /** Of states that were reached in several ways, the last one: state before, event, tick. */
+    /**
+     * For states that were reached on several paths, the last such path: the previous state, the event and the tick.
+     */
     private final Map<Integer, int[]> otherWays = new HashMap<>();
 
     private final LongMap stepsOf = new LongMap();
@@ -77,7 +79,7 @@ final class LocalStates {
         number(fresh(), -1, TICK, 0);
     }
 
-    /** Null if it cannot happen in this state, or is beyond the bounds. */
+    /** Returns the step, or null if the event is impossible in this state or exceeds the bounds. */
     @Nullable
     Step step(int state, int event, int tick) {
         long key = ((long) state << TICK_BITS | tick) << EVENT_BITS | event + FIRST_EVENT;
@@ -90,8 +92,8 @@ final class LocalStates {
     }
 
     /**
-     * The state in which it is when voters have other names: the same has happened, with these names. Nodes do not care for
-     * names of voters, but for the order in which they are gone through; no message depends on it.
+     * Returns the state that results from the same history with renamed voters. The names of the voters affect only the
+     * order in which a node iterates over them, and no message depends on that order.
      */
     int renamed(int state, int renaming) {
         if (state == FIRST || renaming == Envelopes.SAME) {
@@ -104,7 +106,7 @@ final class LocalStates {
             int event = one.event < 0 ? one.event : envelopes.renamed(one.event, renaming);
             Step step = step(renamed(one.before, renaming), event, one.tick);
             if (step == null) {
-                throw new IllegalStateException("what " + name + " does depends on the names of voters");
+                throw new IllegalStateException("the behavior of " + name + " depends on the names of the voters");
             }
             known = step.next();
             renamed.put(key, known);
@@ -112,18 +114,18 @@ final class LocalStates {
         return known;
     }
 
-    // ---- what is seen of a state
+    // ---- Observable properties of a state
 
     boolean isHeld(int state, int tick) {
         return (known.get(state).heldAt >> tick & 1) != 0;
     }
 
-    /** Of the tenure or of what is asked for. */
+    /** Returns the token base of the current tenure or of the pending request. */
     long base(int state) {
         return known.get(state).base;
     }
 
-    /** Tells one turn of holding from another; 0 if it was never held. */
+    /** Returns a value that distinguishes one tenure from another, or 0 if the lease was never held. */
     long tenure(int state) {
         return known.get(state).tenure;
     }
@@ -136,7 +138,7 @@ final class LocalStates {
         return known.get(state).hasRestarted;
     }
 
-    /** How many states are of a voter that has lost its memory and votes again. */
+    /** Returns the number of states in which the voter has restarted and votes again. */
     long cameIn() {
         return known.stream().filter(one -> one.isIn && one.hasRestarted).count();
     }
@@ -146,10 +148,10 @@ final class LocalStates {
     }
 
     /**
-     * States with the same fingerprint should be the same. So for each that was reached in two ways, what it was asked for after the
-     * one is done after the other as well.
+     * Verifies that states with the same fingerprint behave equally. For each state that was reached on two paths,
+     * every step computed after one path is repeated after the other.
      *
-     * @return how many steps were compared
+     * @return the number of steps compared
      */
     int compareWays() {
         int[] compared = {0};
@@ -169,9 +171,7 @@ final class LocalStates {
                         || step != null
                                 && (numbers.getOrDefault(live.digest(), -1) != step.next()
                                         || !Arrays.equals(live.takeSent(), step.sent()))) {
-                    throw new PeerViolation("two states of " + name
-                            + " that look the same are not: one before and after " + inWords(state)
-                            + ", the other after " + inWords(way[0]) + ", " + way[1] + ", then " + event);
+                    throw new PeerViolation("two states of " + name + " have the same digest but behave differently: one after " + inWords(state) + ", the other after " + inWords(way[0]) + ", " + way[1] + ", then " + event);
                 }
             }
         });
@@ -186,7 +186,7 @@ final class LocalStates {
         return events;
     }
 
-    // ---- steps
+    // ---- Steps
 
     private int take(int state, int event, int tick) {
         LiveNode live = latest != null && latestState == state ? latest : live(state);
@@ -196,7 +196,7 @@ final class LocalStates {
             return 0;
         }
         int next = number(live, state, event, tick);
-        // Most events change nothing: then it can be asked for the next one without going through its history again.
+        // Most events change nothing, so keep the node to avoid replaying its history for the next event
         latest = live;
         latestState = next;
         List<Integer> key = new ArrayList<>(List.of(next));

@@ -5,7 +5,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
-/** From a long to an int that is not negative, in two arrays. */
+/** A map from long keys to non-negative int values, backed by two arrays. */
 final class LongMap {
 
     static final int NONE = -1;
@@ -32,7 +32,7 @@ final class LongMap {
         values[place] = value;
     }
 
-    /** What was found out about this pair, which is found out once. */
+    /** Returns the cached result for a pair, and computes it only on the first call. */
     boolean remembered(int one, int other, BooleanSupplier look) {
         long key = (long) one << 32 | other;
         int known = get(key);
@@ -43,7 +43,7 @@ final class LongMap {
         return known == 1;
     }
 
-    /** In no particular order. */
+    /** Returns the keys in no particular order. */
     LongStream keys() {
         return IntStream.range(0, keys.length)
                 .filter(place -> values[place] != NONE)

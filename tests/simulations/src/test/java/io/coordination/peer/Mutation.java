@@ -3,18 +3,18 @@ package io.coordination.peer;
 import io.coordination.Mutant;
 
 /**
- * A rule of the protocol, weakened.
+ * A weakened rule of the protocol.
  *
- * @param rule its number, and what it becomes
- * @param expected what the search finds, as a regular expression
- * @param isRare whether it takes more than some hundred walks; then {@code scripts/simulate --mutations} looks, and a witness
- *     shows it in the build
- * @param setting where to look
- * @param mutant the code without it
+ * @param rule the number of the rule and a description of the weakening
+ * @param expected a regular expression for the violation that the search finds
+ * @param isRare whether detection takes more than a few hundred walks. If so, {@code scripts/simulate --mutations}
+ *     searches for it, and a witness demonstrates it in the build
+ * @param setting the setting in which to search
+ * @param mutant the code without the rule
  */
 record Mutation(String rule, String expected, boolean isRare, PeerWalkSetting setting, Mutant mutant) {
 
-    /** Only a healed phase shows what keeps others from being served; what breaks safety needs none. */
+    /** Liveness violations show only in a healed phase, whereas safety violations need none. */
     int healsOneIn() {
         return expected.startsWith("not") ? 1 : Integer.MAX_VALUE;
     }

@@ -4,7 +4,7 @@ import io.coordination.Mutant;
 import io.coordination.peer.PeerWalkSetting.Also;
 import java.util.stream.Stream;
 
-/** Every rule of the protocol, weakened one at a time, with what that breaks. */
+/** Every rule of the protocol, weakened one at a time, with the violation that results. */
 final class Mutations {
 
     private static final String TWO = "two holders.*";
@@ -33,7 +33,7 @@ final class Mutations {
                                 "void ask(ProcessId from, Ask ask, Moment now) {",
                                 "$0 if (lease != null && lease.ticket().compareTo(ask.ticket()) > 0) lease = null;")),
                 common(
-                        "V2 excludes for a tick less",
+                        "V2 the exclusion is one tick short",
                         EITHER,
                         WAITING,
                         Mutant.of(VoterRecord.class, "exclusion(leaseNanos)", "$0 - PeerWalk.TICK")),
@@ -76,12 +76,12 @@ final class Mutations {
                         WAITING,
                         Mutant.of(VoterRecord.class, "void serve(Moment now) {", "$0 if (queue.size() != 1) return;")),
                 common(
-                        "V8 those behind are not told",
+                        "V8 queued requesters are not notified",
                         STUCK,
                         WAITING,
                         Mutant.of(VoterRecord.class, "!entry.told", "false")),
                 rare(
-                        "V9 owners are not told",
+                        "V9 owners are not notified",
                         STUCK,
                         WAITING,
                         Mutant.of(VoterRecord.class, "tellOwner(from, ask);", "")),
@@ -105,9 +105,9 @@ final class Mutations {
                         TOKEN,
                         APART,
                         Mutant.of(Voter.class, "ask.base() > ceiling.stored()", "false")),
-                common("R1 one voter less", EITHER, WAITING, Mutant.of(Claim.class, "group().quorum()", "$0 - 1")),
+                common("R1 the quorum is one voter short", EITHER, WAITING, Mutant.of(Claim.class, "group().quorum()", "$0 - 1")),
                 common(
-                        "R1 messages count, not voters",
+                        "R1 messages are counted instead of voters",
                         EITHER,
                         WAITING,
                         Mutant.of(
@@ -120,13 +120,13 @@ final class Mutations {
                         WAITING,
                         Mutant.of(Claim.class, "candidate.base == vote.base", "true")),
                 common(
-                        "R2 counts from the receipt",
+                        "R2 the lease counts from the receipt",
                         EITHER,
                         WAITING,
                         Mutant.of(Claim.class, "prolong(worth)", "prolong(now)")
                                 .and(Claim.class, "worth(candidate) : null;", "$0 if (worth != null) worth = now;")),
                 common(
-                        "R2 counts from the last ASK",
+                        "R2 the lease counts from the last ASK",
                         EITHER,
                         WAITING,
                         Mutant.of(
@@ -152,17 +152,17 @@ final class Mutations {
                                         "isNews(Vote vote, long incarnation, Grant grant) {",
                                         "$0 if (true) return grant.echo().nanos() > freeMark;")),
                 common(
-                        "R4 a late answer revives",
+                        "R4 a late response revives the lease",
                         EITHER,
                         WAITING,
                         Mutant.of(Claim.class, "now.nanosSince(countsFrom) >= lasts()", "false")),
                 common(
-                        "R4 the deadline by a timer that is late",
+                        "R4 the deadline uses a late timer",
                         EITHER,
                         WAITING,
                         Mutant.of(Claim.class, "times().margin()", "$0 + PeerWalk.TICK")),
                 common(
-                        "R5 FREE before it stops",
+                        "R5 FREE is sent before the holder stops",
                         EITHER,
                         WAITING,
                         Mutant.of(
@@ -178,13 +178,13 @@ final class Mutations {
                                 "vote.othersWait = true;",
                                 "$0 requests.send(vote.voter, new Ask(resource, requests.stamp(now), ticket, base, Duration.ofNanos(lease), false, true));")),
                 common(
-                        "R7 a base is used again",
+                        "R7 a base is reused",
                         STUCK,
                         WAITING,
                         Mutant.of(Claim.class, "long freshBase(Moment now) {", "$0 if (true) return 1_000_000_001;")),
-                common("R8 never asks again", STUCK, WAITING, Mutant.of(Claim.class, "askAgain(now);", "")),
+                common("R8 a request is never retried", STUCK, WAITING, Mutant.of(Claim.class, "askAgain(now);", "")),
                 common(
-                        "I1 a restarted process looks like the one before",
+                        "I1 a restarted process reuses its incarnation",
                         EITHER,
                         WAITING.with(Also.REUSED_INCARNATIONS),
                         Mutant.NONE),
@@ -193,7 +193,7 @@ final class Mutations {
                         EITHER,
                         CHANGING,
                         Mutant.of(PeerNode.class, "envelope.fingerprint() != fingerprint", "false")),
-                rare("C1 two voters at once", EITHER, CHANGING.with(Also.LEAPS), Mutant.NONE),
+                rare("C1 two voters change at once", EITHER, CHANGING.with(Also.LEAPS), Mutant.NONE),
                 rare(
                         "C2 a changed list is read from",
                         EITHER,
@@ -201,12 +201,12 @@ final class Mutations {
                         Mutant.of(Recovery.class, "return Way.WAIT;", "return Way.READ_OR_WAIT;")),
                 rare("C3 the next change begins too soon", EITHER, CHANGING.with(Also.HASTE), Mutant.NONE),
                 rare(
-                        "S1 a voter votes at once",
+                        "S1 a restarted voter votes immediately",
                         EITHER,
                         WAITING,
                         Mutant.of(Recovery.class, "return in;", "return true;")),
                 common(
-                        "S8 a machine that was away goes on",
+                        "S8 a suspended machine continues without recovery",
                         EITHER,
                         SET_BACK,
                         Mutant.of(PeerNode.class, "away - passed / 50 <=", "true || $0")),
