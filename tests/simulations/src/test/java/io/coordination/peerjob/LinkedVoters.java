@@ -22,7 +22,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The voters a, b and c, and workers with other names, over real links in virtual time. A message takes a millisecond. */
+/**
+ * The voters a, b and c, and any number of workers, connected by real links in virtual time. Each message takes one
+ * millisecond.
+ */
 final class LinkedVoters {
 
     static final List<String> VOTERS = List.of("a", "b", "c");
@@ -51,7 +54,7 @@ final class LinkedVoters {
         time.advance(Duration.ofSeconds(1));
     }
 
-    /** As in release 0.2, which has no receiver for jobs. */
+    /** Starts instances that behave like release 0.2, which has no receiver for jobs. */
     void startOutdated(String... nodes) {
         for (String node : nodes) {
             link(new ProcessId(node, ++starts)).start();
@@ -100,7 +103,7 @@ final class LinkedVoters {
         return call(node, store -> store.histories(jobs));
     }
 
-    /** Makes a blocking call on another thread, and lets time pass only while that thread waits. */
+    /** Makes a blocking call on another thread, and advances the time only while that thread is waiting. */
     private <T> T call(String node, Function<PeerJobStore, T> call) {
         CompletableFuture<T> result = new CompletableFuture<>();
         Thread caller = new Thread(() -> {

@@ -131,7 +131,7 @@ class PeerJobStoreTests {
         cluster.unableToLock.add("a");
         cluster.start("a", "b", "c");
 
-        assertThatThrownBy(() -> write("a", 0)).hasMessageContaining("until it can take locks");
+        assertThatThrownBy(() -> write("a", 0)).hasMessageContaining("until it can acquire locks");
         assertThat(write("b", 0)).isTrue();
     }
 

@@ -10,12 +10,15 @@ import io.coordination.peerjob.JobMessage.Kind;
 import io.coordination.time.Moment;
 import org.junit.jupiter.api.Test;
 
-/** Rules that the walks meet too rarely. */
+/** Tests rules that the walks exercise too rarely. */
 class ProposalTests {
 
     private static final StoredJob ABSENT = StoredJob.absent("job");
 
-    /** Voter b has copied the content from a, and the higher promise from c. The writer with that promise has not seen the content. */
+    /**
+     * Voter b has copied the content from a, and the higher promise from c. The writer holding that promise has not
+     * seen the content.
+     */
     @Test
     void aCopiedContentDoesNotCountAsChosen() {
         StoredJob onlyAtA = ABSENT.changedBy(change(0), 1);
@@ -24,7 +27,7 @@ class ProposalTests {
 
         answer(read, onlyAtA, onlyAtA.merge(ABSENT.withPromise(2)));
 
-        assertThat(read.result).withFailMessage("a read has returned it").isNotDone();
+        assertThat(read.result).withFailMessage("a read returned content that was not chosen").isNotDone();
     }
 
     @Test

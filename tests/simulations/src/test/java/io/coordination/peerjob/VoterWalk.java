@@ -24,8 +24,9 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * Voters and two workers read and change one job. Messages are lost, repeated and delayed, and one voter at a time restarts. Each change adds its number
- * to the history, so the last history shows which changes were written.
+ * A random walk in which voters and two workers read and change one job. Messages are lost, duplicated and delayed, and
+ * one voter at a time restarts. Each change appends its number to the history, so the final history shows which changes
+ * were written.
  */
 final class VoterWalk {
 
@@ -44,7 +45,7 @@ final class VoterWalk {
     private final Set<String> seen = new TreeSet<>();
     private final List<String> violations = new ArrayList<>();
 
-    /** With clocks that stand still, writers choose equal ballots. */
+    /** Whether the wall clocks advance. If they do not, writers choose equal ballots. */
     private final boolean clocksRun;
 
     private long confirmedVersion;
@@ -76,7 +77,7 @@ final class VoterWalk {
         time.advance(Duration.ofSeconds(5));
 
         assertThat(violations).withFailMessage(() -> violations.get(0)).isEmpty();
-        assertThat(last.result).withFailMessage("no answer after the faults").isCompleted();
+        assertThat(last.result).withFailMessage("no response after the faults stopped").isCompleted();
         List<String> history = List.of(last.result.join().job().history().split(" "));
         assertThat(history).withFailMessage("a change was written twice").doesNotHaveDuplicates();
         assertThat(history.containsAll(seen))

@@ -49,11 +49,11 @@ class VoterWalkTests {
                                 "asked.accepted() >= own.promised()",
                                 "asked.accepted() >= own.accepted()")),
                 new Mutation(
-                        "a voter answers before it has copied",
+                        "a voter responds before it has recovered",
                         LOST,
                         Mutant.of(JobNode.class, "recovery.isDone() &&", "")),
                 new Mutation(
-                        "the answer of a replaced voter counts",
+                        "the response of a replaced voter is counted",
                         LOST,
                         Mutant.of(
                                 JobNode.class,
@@ -76,7 +76,7 @@ class VoterWalkTests {
     @Test
     void aWitnessNoticesThatACopiedContentCountsAsChosen() {
         Mutant mutant = Mutant.of(Proposal.class, "&& job.promised() == job.accepted()", "");
-        new Mutation("a copied content counts as chosen", "a read has returned it", mutant)
+        new Mutation("copied content counts as chosen", "a read returned content that was not chosen", mutant)
                 .assertNoticedWithin(1, seed -> new ProposalTests().aCopiedContentDoesNotCountAsChosen());
     }
 }

@@ -54,7 +54,7 @@ class AtomicStateManagerTests {
         managers.close();
     }
 
-    /** From "a" by "go" to "b", and back by "back". */
+    /** Starts a machine that moves from "a" to "b" on "go", and returns on "back". */
     private AtomicStateManager<String, String> start(UnaryOperator<TransitionBuilder<String, String>> go) {
         AtomicStateManager<String, String> machine = managers.start(StateDefinition.<String, String>named("thing")
                 .initial("a")
@@ -95,10 +95,10 @@ class AtomicStateManagerTests {
 
     @Test
     void whatWasDoneIsUndoneInReverseIfALaterActionFails() throws Exception {
-        AtomicStateManager<String, String> machine = start(go -> go.then("one", say("one"), say("not one"))
+        AtomicStateManager<String, String> machine = start(go -> go.then("one", say("one"), say("undo one"))
                 .then("two", say("two"), fail("stuck"))
                 .then("three", context -> {
-                    context.onRollback(say("not half of three"));
+                    context.onRollback(say("undo part of three"));
                     throw new IOException("broken");
                 }));
 
@@ -109,7 +109,7 @@ class AtomicStateManagerTests {
         assertThat(result.rollbackFailures())
                 .singleElement()
                 .satisfies(left -> assertThat(left).hasMessage("stuck"));
-        assertThat(log).containsExactly("one", "two", "not half of three", "not one", "not undone: stuck");
+        assertThat(log).containsExactly("one", "two", "undo part of three", "undo one", "not undone: stuck");
         assertThat(machine.state()).isEqualTo("a");
         assertThat(machine.version()).isZero();
         assertThatThrownBy(result::orThrow)
@@ -123,18 +123,18 @@ class AtomicStateManagerTests {
     void aGuardThatFailsIsAnErrorAndOneThatActsAsWell() throws Exception {
         AtomicStateManager<String, String> no = start(go -> go.when("never", context -> false));
         AtomicStateManager<String, String> broken = start(go -> go.when("?", context -> {
-            throw new IOException("who knows");
+            throw new IOException("guard failed");
         }));
         List<AtomicStateManager<String, String>> acts = new ArrayList<>();
         acts.add(start(go -> go.when("acts", context -> acts.get(0).fire("go").isDone())));
 
         assertThat(no.fire("go").status()).isEqualTo(TransitionStatus.GUARD_REJECTED);
         assertThat(no.canFire("go")).isFalse();
-        assertThat(broken.fire("go").cause()).hasMessage("who knows");
+        assertThat(broken.fire("go").cause()).hasMessage("guard failed");
         assertThat(broken.canFire("go")).isFalse();
         assertThat(acts.get(0).fire("go"))
                 .satisfies(result -> assertThat(result.status()).isEqualTo(TransitionStatus.GUARD_ERROR))
-                .satisfies(result -> assertThat(result.cause()).hasMessageContaining("Guards look"));
+                .satisfies(result -> assertThat(result.cause()).hasMessageContaining("Guards must not change anything"));
     }
 
     @Test
@@ -166,12 +166,12 @@ class AtomicStateManagerTests {
         Object first = machine.watch((before, now) -> {
             throw new AssertionError("on purpose");
         });
-        Object second = machine.watch((before, now) -> log.add("told"));
+        Object second = machine.watch((before, now) -> log.add("notified"));
         assertThat(first).isNotEqualTo(second);
 
         assertThat(machine.fire("go").status()).isEqualTo(TransitionStatus.COMMITTED);
 
-        assertThat(log).containsExactly("a > b, 1", "listener: on purpose", "told");
+        assertThat(log).containsExactly("a > b, 1", "listener: on purpose", "notified");
     }
 
     @Test
@@ -264,10 +264,10 @@ class AtomicStateManagerTests {
     void twoThatAskForEachOtherOnOneThreadDoNotWait() throws Exception {
         List<AtomicStateManager<String, String>> two = new ArrayList<>();
         two.add(start(go -> go.then(
-                "ask the other",
+                "fire the other",
                 context -> log.add("other: " + two.get(1).fire("go").status()))));
         two.add(start(go -> go.then(
-                "ask back",
+                "fire back",
                 context -> log.add("back: " + two.get(0).fire("back").status()))));
 
         assertThat(two.get(0).fire("go").status()).isEqualTo(TransitionStatus.COMMITTED);

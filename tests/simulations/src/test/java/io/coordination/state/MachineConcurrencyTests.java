@@ -6,7 +6,7 @@ import io.coordination.lock.ConcurrencyCheck;
 import org.jetbrains.lincheck.LincheckAssertionError;
 import org.junit.jupiter.api.Test;
 
-/** A state manager does for several threads what it does for one. */
+/** Verifies that a state manager behaves the same under concurrent access as with a single thread. */
 class MachineConcurrencyTests {
 
     @Test
@@ -14,7 +14,7 @@ class MachineConcurrencyTests {
         ConcurrencyCheck.stress(MachineSubject.class, MachineSpecification.class, 10);
     }
 
-    /** By a specification that is wrong about versions: what this check is worth. */
+    /** Validates the check itself, using a specification that deliberately reports wrong versions. */
     @Test
     void aVersionThatIsSkippedIsFoundOut() {
         assertThatThrownBy(() -> ConcurrencyCheck.stress(MachineSubject.class, Skipping.class, 50))

@@ -1,6 +1,6 @@
 package io.coordination.state;
 
-/** What {@link MachineSubject} does for one thread. */
+/** The sequential specification of {@link MachineSubject}. */
 public class MachineSpecification {
 
     private int state;

@@ -2,7 +2,7 @@ package io.coordination.state;
 
 import org.jetbrains.lincheck.datastructures.Operation;
 
-/** A thing that goes round three states, asked from every thread. */
+/** A machine that cycles through three states and is called from many threads. */
 public class MachineSubject {
 
     static final StateDefinition<Integer, Void> ROUND = StateDefinition.<Integer, Void>named("round")
@@ -30,7 +30,7 @@ public class MachineSubject {
         return go(2);
     }
 
-    /** The version at which it arrived; -1 if there was no way there. */
+    /** Returns the new version, or -1 if the transition was not permitted. */
     private long go(int to) throws InterruptedException {
         TransitionResult<Integer> result = machine.transitionTo(to);
         return result.isDone() ? result.version() : -1;

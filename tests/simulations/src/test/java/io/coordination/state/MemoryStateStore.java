@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Shared states in memory, which can lose questions and answers. */
+/** An in-memory store of shared states that can simulate lost requests and responses. */
 public final class MemoryStateStore implements SharedStateStore {
 
     private record Row(StoredState state, long writtenAt) {}
@@ -21,10 +21,12 @@ public final class MemoryStateStore implements SharedStateStore {
     volatile int answersToLose;
     volatile boolean isAway;
 
-    /** A state that it cannot hold; null if it holds any. */
+    /** A state that the store refuses to write; null if it accepts all states. */
     volatile @Nullable String refused;
 
-    /** Of the caller, who ends it; null if there is none. */
+    /**
+     * The completion callbacks of the caller's transaction, which the test invokes; null if there is no transaction.
+     */
     volatile @Nullable List<Consumer<Boolean>> transaction;
 
     @Override
@@ -93,24 +95,24 @@ public final class MemoryStateStore implements SharedStateStore {
         }
         if (answersToLose > 0) {
             answersToLose--;
-            throw new IllegalStateException("the answer was lost");
+            throw new IllegalStateException("the response was lost");
         }
         return isWritten;
     }
 
-    /** As a rollback leaves it. */
+    /** Removes all rows, to simulate a rollback. */
     synchronized void clear() {
         rows.clear();
     }
 
-    /** Lets time pass for the pending changes that are stored. */
+    /** Advances the time for the stored pending changes. */
     synchronized void pass(Duration duration) {
         rows.replaceAll((key, row) -> new Row(row.state(), row.writtenAt() - duration.toNanos()));
     }
 
     private void requireThere() {
         if (isAway) {
-            throw new IllegalStateException("the store is away");
+            throw new IllegalStateException("the store is unavailable");
         }
     }
 }

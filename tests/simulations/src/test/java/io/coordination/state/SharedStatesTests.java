@@ -19,7 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Two instances that change the same things. */
+/** Tests two instances that change the same shared states. */
 @Timeout(60)
 class SharedStatesTests {
 
@@ -34,7 +34,7 @@ class SharedStatesTests {
         managers.close();
     }
 
-    /** Reserved, then paid or expired. What is said of paying is the test's. */
+    /** Defines an order that is reserved and then paid or expired. The test customizes the payment transition. */
     private static StateDefinition<String, String> order(UnaryOperator<TransitionBuilder<String, String>> pay) {
         return StateDefinition.<String, String>named("order")
                 .initial("reserved")
@@ -131,7 +131,7 @@ class SharedStatesTests {
         store.transaction = new ArrayList<>();
         store.answersToLose = 1;
 
-        assertThatIllegalStateException().isThrownBy(() -> order.fire("pay")).withMessage("the answer was lost");
+        assertThatIllegalStateException().isThrownBy(() -> order.fire("pay")).withMessage("the response was lost");
 
         assertThat(store.writes).hasValue(1);
         assertThat(log).containsExactly("charge", "refund");
@@ -167,12 +167,12 @@ class SharedStatesTests {
     @Test
     void whatMayHaveHappenedIsNotUndone() throws Exception {
         AtomicStateManager<String, String> order =
-                here.of(order(way -> charges(way).then("the store goes", context -> store.isAway = true)), "17");
+                here.of(order(way -> charges(way).then("disconnect the store", context -> store.isAway = true)), "17");
 
         TransitionResult<String> result = order.fire("pay");
 
         assertThat(result.status()).isEqualTo(TransitionStatus.UNKNOWN);
-        assertThat(result.cause()).hasMessage("the store is away");
+        assertThat(result.cause()).hasMessage("the store is unavailable");
         assertThat(log).containsExactly("charge");
         store.isAway = false;
         assertThat(order.fire("expire").status()).isEqualTo(TransitionStatus.COMMITTED);
@@ -220,7 +220,8 @@ class SharedStatesTests {
             assertThat(late.fire("pay").status()).isEqualTo(TransitionStatus.FENCED);
             assertThat(log).containsExactly("charge", "refund");
 
-            // Stands for a holder that has not noticed its loss: its lease is held, and its token is older
+            // Simulates a holder that has not noticed the loss of its lease: the lease is still held, but its token is
+            // older
             Lease unaware = locks.acquire(Resource.named("earlier"));
             AtomicStateManager<String, String> followed = here.of(order(this::charges), "17", unaware);
             try (Lease lease = locks.acquire(Resource.of("order", "17"))) {
@@ -246,7 +247,7 @@ class SharedStatesTests {
                             wakes.await();
                         },
                         context -> log.add("refund"))
-                .recover(Duration.ofHours(1), context -> log.add("refund of " + context.key() + " for one who died")));
+                .recover(Duration.ofHours(1), context -> log.add("refund of " + context.key() + " for a dead instance")));
         CompletableFuture<TransitionResult<String>> pays = here.of(order, "17").fireAsync("pay");
         inside.await();
 
@@ -259,8 +260,8 @@ class SharedStatesTests {
         store.pass(Duration.ofHours(1));
 
         assertThat(next.fire("expire").status()).isEqualTo(TransitionStatus.COMMITTED);
-        assertThat(log).containsExactly("charge", "refund of 17 for one who died");
-        // It was not dead, but slow: it finds out when it wants to write
+        assertThat(log).containsExactly("charge", "refund of 17 for a dead instance");
+        // The first instance was only slow, not dead. It detects the conflict when it tries to write
         wakes.countDown();
         assertThat(pays.get().status()).isEqualTo(TransitionStatus.CONFLICT);
         assertThat(there.of(order, "17").state()).isEqualTo("expired");

@@ -74,14 +74,14 @@ class StateDefinitionTests {
                 .isInstanceOfSatisfying(
                         InvalidDefinitionException.class,
                         invalid -> assertThat(invalid.problems()).hasSize(4))
-                .hasMessageContaining("The states of \"order\" cannot work")
-                .hasMessageContaining("ISSUED is an end, and yet 1 transitions begin there")
+                .hasMessageContaining("The state definition \"order\" is invalid")
+                .hasMessageContaining("ISSUED is an end state, but 1 transitions begin there")
                 .hasMessageContaining("PAID is never left")
                 .hasMessageContaining("from RESERVED, the transition to ISSUED is never taken")
                 .hasMessageContaining("LOST is never reached from RESERVED");
         assertThatThrownBy(() -> StateDefinition.<Order, Event>named("order")
                         .ends(Order.PAID)
                         .build())
-                .hasMessageContaining("it has no initial state. Name one");
+                .hasMessageContaining("it has no initial state. Specify one");
     }
 }

@@ -13,10 +13,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A stored state is the same for instances in which it prints otherwise. */
+/** Verifies that a stored state keeps its identity across instances in which its {@code toString} differs. */
 class StateIdentityTests {
 
-    /** In which states print. */
+    /** The locale that the states include in their {@code toString}. */
     private static Locale language = Locale.ENGLISH;
 
     private final MemoryStateStore store = new MemoryStateStore();
@@ -122,7 +122,7 @@ class StateIdentityTests {
         assertThatExceptionOfType(InvalidDefinitionException.class)
                 .isThrownBy(() -> shared.of(order, "17"))
                 .withMessageContaining("java.lang.Object@")
-                .withMessageContaining("has no name by which other instances know it")
+                .withMessageContaining("has no name by which other instances can identify it")
                 .withMessageContaining("two states are called PAID");
     }
 }

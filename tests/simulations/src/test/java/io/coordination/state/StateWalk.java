@@ -12,8 +12,9 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 /**
- * A random definition, and random requests: actions that fail, take too long and ask for more. What they do is kept on a stack, so
- * that whatever is undone in another order, or not at all, is seen. One seed decides everything.
+ * A random walk over a random definition with random requests. Actions fail, time out and request further transitions.
+ * Their effects are kept on a stack, so that a missing or out-of-order rollback is detected. A single seed determines
+ * the whole run.
  */
 final class StateWalk {
 
@@ -29,7 +30,7 @@ final class StateWalk {
     private final StateManagers managers;
     private final AtomicStateManager<Integer, Integer> machine;
 
-    /** What actions have done and nobody has undone, the latest first. */
+    /** The actions that have run and have not been undone, most recent first. */
     private final Deque<String> done = new ArrayDeque<>();
 
     private final List<String> told = new ArrayList<>();
@@ -54,7 +55,9 @@ final class StateWalk {
         });
     }
 
-    /** A circle, so that all are reached and left, and other ways across. */
+    /**
+     * Creates a definition with a cycle, so that every state is reached and left, plus random additional transitions.
+     */
     private StateDefinition<Integer, Integer> definition() {
         int states = 2 + random.nextInt(MOST_STATES - 1);
         StateDefinitionBuilder<Integer, Integer> builder =
@@ -64,21 +67,21 @@ final class StateWalk {
                 int to = event == 0 ? (state + 1) % states : random.nextInt(states);
                 int each = event;
                 if (random.nextInt(8) == 0 && event > 0) {
-                    builder.internal(state, way -> way(way.on(each)));
+                    builder.internal(state, transition -> way(transition.on(each)));
                 } else {
-                    builder.transition(state, to, way -> way(way.on(each)));
+                    builder.transition(state, to, transition -> way(transition.on(each)));
                 }
             }
         }
         return builder.build();
     }
 
-    private TransitionBuilder<Integer, Integer> way(TransitionBuilder<Integer, Integer> way) {
-        TransitionBuilder<Integer, Integer> built = way.within(TIMEOUT);
+    private TransitionBuilder<Integer, Integer> way(TransitionBuilder<Integer, Integer> transition) {
+        TransitionBuilder<Integer, Integer> built = transition.within(TIMEOUT);
         if (random.nextInt(3) == 0) {
             built = built.when("chance", context -> {
                 if (random.nextInt(20) == 0) {
-                    throw new IOException("cannot tell");
+                    throw new IOException("guard failed");
                 }
                 return random.nextInt(4) > 0;
             });
@@ -118,11 +121,11 @@ final class StateWalk {
         try {
             TransitionStatus status = machine.fire(event).status();
             if (status != TransitionStatus.DEFERRED) {
-                throw violation("what is asked for within is " + status);
+                throw violation("a nested request returned " + status + " instead of DEFERRED");
             }
-            count("asked for within");
+            count("nested requests");
         } catch (InterruptedException interrupted) {
-            throw violation("nobody waits within a transition");
+            throw violation("a nested request must not block");
         }
     }
 
@@ -143,31 +146,34 @@ final class StateWalk {
         try {
             result = machine.fire(random.nextInt(EVENTS));
         } catch (InterruptedException interrupted) {
-            throw violation("an interrupt of actions is left to their caller");
+            throw violation("an interrupt meant for an action leaked to the caller");
         }
         if (Thread.interrupted()) {
-            throw violation("an interrupt of actions is left to their caller");
+            throw violation("an interrupt meant for an action leaked to the caller");
         }
         List<TransitionRecord<Integer>> records = machine.history();
         records = records.subList(before, records.size());
         count(result.status().toString());
         if (records.isEmpty() || records.get(0).status() != result.status()) {
-            throw violation(result + " is not what the history says: " + records);
+            throw violation(result + " does not match the history: " + records);
         }
         if (!result.isDone()) {
             if (records.size() > 1) {
-                throw violation("what was asked for in actions that failed has happened: " + records);
+                throw violation("a transition requested by a failed action was executed: " + records);
             }
             if (machine.state() != state || machine.version() != version || !outstanding.equals(List.copyOf(done))) {
-                throw violation("a trace is left by " + result + ": " + done + " instead of " + outstanding);
+                throw violation("effects remain after " + result + ": " + done + " instead of " + outstanding);
             }
         } else if (records.size() == 1 && isLate) {
-            throw violation(result + " although the time was up");
+            throw violation(result + " although the timeout had expired");
         }
         check(records, version);
     }
 
-    /** Versions have no gaps, and listeners were told what the history says, in its order. */
+    /**
+     * Verifies that versions have no gaps, and that listeners were notified of exactly the changes in the history, in
+     * order.
+     */
     private void check(List<TransitionRecord<Integer>> records, long from) {
         long version = from;
         List<String> changes = new ArrayList<>();
@@ -181,7 +187,7 @@ final class StateWalk {
             }
         }
         if (!changes.equals(told)) {
-            throw violation("listeners were told " + told + ", and the history is " + changes);
+            throw violation("listeners received " + told + ", but the history is " + changes);
         }
     }
 

@@ -34,7 +34,7 @@ class StateWalkTests {
                         "ACTION_FAILED",
                         "TIMED_OUT",
                         "undone",
-                        "asked for within");
+                        "nested requests");
     }
 
     @ParameterizedTest(name = "{0}")
@@ -47,22 +47,22 @@ class StateWalkTests {
         return Stream.of(
                 new Mutation(
                         "the state changes before the actions",
-                        ".* a trace is left by .*|.* is missing in .*",
+                        ".* effects remain after .*|.* is missing in .*",
                         Mutant.of(
                                 StateMachine.class,
                                 "boolean cannotFail",
                                 "if (!chosen.isInternal()) present = new Present<>(chosen.to(), from.version() + 1); $0")),
                 new Mutation(
-                        "what was done first is undone first",
-                        ".* a trace is left by .*",
+                        "actions are undone in forward order",
+                        ".* effects remain after .*",
                         Mutant.of(TransitionAttempt.class, "rollbacks.push(", "rollbacks.addLast(")),
                 new Mutation(
-                        "what was asked for in actions that failed happens all the same",
-                        ".* what was asked for in actions that failed has happened.*",
+                        "transitions requested by failed actions are still executed",
+                        ".* a transition requested by a failed action was executed.*",
                         Mutant.of(StateMachine.class, "rejectWithin(before);", "")),
                 new Mutation(
-                        "it is never too late",
-                        ".* although the time was up",
+                        "the timeout is ignored",
+                        ".* although the timeout had expired",
                         Mutant.of(TransitionAttempt.class, "transition.timeout() == null", "$0 || from != null")));
     }
 }

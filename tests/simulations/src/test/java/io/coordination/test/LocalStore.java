@@ -7,7 +7,7 @@ import io.coordination.time.Scheduler;
 import io.coordination.time.TimeSource;
 import java.time.Duration;
 
-/** The store in this JVM, in virtual time. */
+/** The in-JVM store, running on virtual time. */
 final class LocalStore implements StoreUnderTest {
 
     private final VirtualTime time = new VirtualTime();

@@ -13,7 +13,10 @@ class PeerSimulationTests {
 
     private static final int SEEDS = 200;
 
-    /** What is not guaranteed, and happens in some runs: what a fenced register accepts is checked there too. */
+    /**
+     * Conditions outside the guarantees that occur in some runs. The writes that a fenced register accepts are checked
+     * in those runs too.
+     */
     private static final List<String> EXEMPTIONS =
             List.of("CLOCK_RATES", "WALL_CLOCKS", "BOTH_CLOCKS_LIE", "TWO_LIVE_PROCESSES", "FRESH_WITH_SURVIVOR");
 

@@ -2,7 +2,7 @@ package io.coordination.test.simulation;
 
 import io.coordination.lock.Resource;
 
-/** A process that takes a lock and gives it back again and again; how long it had to wait for it. */
+/** A process that repeatedly acquires and releases a lock, and records its maximum waiting time. */
 final class Gaps {
 
     private static final long HOLD = 5 * SimulatedCluster.MILLIS;
@@ -20,7 +20,7 @@ final class Gaps {
         this.resource = resource;
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // a refusal would end it, and be seen as a wait without an end
+    @SuppressWarnings("FutureReturnValueIgnored") // a refusal would end the loop and show up as an unbounded wait
     void begin() {
         askedAt = cluster.now();
         cluster.process(node)
@@ -37,7 +37,7 @@ final class Gaps {
                 });
     }
 
-    /** Of those that have ended and of the one that goes on. */
+    /** Returns the maximum of all completed waits and the current wait. */
     long longest() {
         return askedAt == Long.MAX_VALUE ? longest : Math.max(longest, cluster.now() - askedAt);
     }

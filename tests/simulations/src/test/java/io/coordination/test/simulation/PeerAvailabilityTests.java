@@ -20,12 +20,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What can be acquired, and when, while voters or holders are down, and after they are back. */
+/** Tests which locks can be acquired, and when, while voters or holders are down and after they have returned. */
 class PeerAvailabilityTests {
 
     private static final Resource SEAT = Resource.of("seat", "A-12");
 
-    /** For so long a voter excludes others from a lease, and stays out when it has lost its memory. */
+    /** How long a voter excludes others from a lease, and how long it stays out of voting after losing its state. */
     private static final long EXCLUSION = LEASE.toNanos() * 1_021 / 1_000;
 
     private static final long RETRY = 200 * MILLIS;
@@ -43,7 +43,7 @@ class PeerAvailabilityTests {
         cluster.forget();
         cluster.pass(LEASE.toNanos() / 4);
         assertThat(cluster.messages())
-                .as("whoever holds does not ask the others again")
+                .as("the holder does not retry the unresponsive voters")
                 .isZero();
         cluster.pass(LEASE.toNanos() / 5);
         assertThat(cluster.sent()).as("a renewal").isEqualTo(Map.of("Ask", voters, "Grant", voters - down));
@@ -53,7 +53,10 @@ class PeerAvailabilityTests {
         assertThat(want.handOverTo(next, cluster)).isEqualTo(2);
     }
 
-    /** Three voters that ask at once, one of which is down then: one vote each, and no third one to decide. */
+    /**
+     * Two voters request the lock simultaneously while the third is down: each gets one vote, and no third vote breaks
+     * the tie.
+     */
     @Test
     void whileAMinorityIsDownASplitIsDecidedWithinFourDelaysAsWell() {
         SimulatedCluster cluster = SimulatedCluster.of(3, 0);
@@ -63,7 +66,7 @@ class PeerAvailabilityTests {
                 .isLessThanOrEqualTo(4 * DELAY);
     }
 
-    /** Who waits asks more often then, since an answer is missing: after 200, 400 and 800 ms, and each 800 ms from then on. */
+    /** Waiters retry more often because a response is missing: after 200, 400 and 800 ms, and then every 800 ms. */
     @Test
     void whileAMinorityIsDownWaitersAskMoreOften() {
         SimulatedCluster cluster = SimulatedCluster.of(3, 2);
@@ -96,7 +99,7 @@ class PeerAvailabilityTests {
         cluster.crash(voter(3));
         Want want = cluster.want(worker(1), SEAT, PATIENT.withWaitAtMost(Duration.ofMillis(waitMillis)));
         long took = cluster.passUntil(want::isRefused, 2 * LEASE.toNanos() + waitMillis * MILLIS);
-        // One that tries once waits for what the voters say, and for no longer than four retries.
+        // A single attempt waits for the voters' responses, but no longer than four retry intervals.
         assertThat(took).isEqualTo(waitMillis == 0 ? 4 * RETRY : waitMillis * MILLIS);
         assertThat(want.refused())
                 .isInstanceOfSatisfying(
@@ -110,7 +113,9 @@ class PeerAvailabilityTests {
         assertThat(cluster.process(worker(1)).locks.locks()).isEmpty();
     }
 
-    /** So early it is not known who answers, but it is known that nobody said that it is held. */
+    /**
+     * After such a short wait it is not yet known which voters will respond, but none has reported the lock as held.
+     */
     @ParameterizedTest
     @ValueSource(longs = {150, 500, 790})
     void aShortWaitWithoutAMajorityIsNotTakenForABusyLock(long waitMillis) {
@@ -127,7 +132,10 @@ class PeerAvailabilityTests {
                 .hasMessageContaining("did not answer");
     }
 
-    /** Beyond a majority nobody can hold; whoever does learns of its end before another could have it. */
+    /**
+     * A lease cannot be kept without a majority. The holder learns of the loss before another instance could acquire
+     * the lock.
+     */
     @Test
     void withoutAMajorityALeaseIsLostBeforeItsTimeIsOver() {
         SimulatedCluster cluster = SimulatedCluster.of(3, 1);
@@ -143,7 +151,7 @@ class PeerAvailabilityTests {
         assertThat(held.losses()).singleElement().extracting(LeaseLoss::reason).isEqualTo(LeaseLoss.Reason.EXPIRED);
     }
 
-    /** Those that could not be reached remember everything: what is lost is the time until the next retry. */
+    /** Voters that were only unreachable keep their state, so the only extra delay is the time until the next retry. */
     @Test
     void whenAMajorityCanBeReachedAgainWaitersAreServedWithinFourRetries() {
         for (long outage = 1; outage <= 40; outage++) {
@@ -163,8 +171,9 @@ class PeerAvailabilityTests {
     }
 
     /**
-     * Those that have crashed have to wait until all that they may have granted has run out: nobody can tell them. Then their
-     * floor is their wall clock, and who has waited since before draws a new base, which takes two delays more.
+     * Crashed voters must wait until every lease that they may have granted has expired, because no other voter can
+     * report those leases. Their token floor is then their wall clock, so an earlier waiter must choose a new base,
+     * which takes two more delays.
      */
     @Test
     void whenAMajorityHasCrashedWaitersAreServedAfterItsQuarantine() {
@@ -184,7 +193,10 @@ class PeerAvailabilityTests {
         }
     }
 
-    /** A voter that was restarted reads what the others know, which takes two delays; meanwhile they are a majority. */
+    /**
+     * A restarted voter reads the state of the others, which takes two delays. The others form a majority in the
+     * meantime.
+     */
     @ParameterizedTest
     @ValueSource(longs = {0, 10, 500, 60_000})
     void aRollingRestartKeepsNothingFromBeingAcquired(long downMillis) {
@@ -199,7 +211,7 @@ class PeerAvailabilityTests {
             cluster.pass(downMillis * MILLIS);
             cluster.start(voter, 0);
             assertThat(cluster.passUntil(() -> cluster.isReady(voter), LEASE.toNanos()))
-                    .as("reads what the others know")
+                    .as("time to read the state of the other voters")
                     .isEqualTo(2 * DELAY);
         }
         cluster.pass(1_000 * MILLIS);
@@ -224,7 +236,9 @@ class PeerAvailabilityTests {
         assertThat(next.lease().state()).isEqualTo(LeaseState.HELD);
     }
 
-    /** It may have been restored to an earlier state: what it granted since it would not know. */
+    /**
+     * The voter may have been restored to an earlier state, in which case it would not know what it has granted since.
+     */
     @Test
     void aVoterThatWasSuspendedIsOutUntilItsQuarantineIsOver() {
         SimulatedCluster cluster = SimulatedCluster.of(3, 1);
@@ -236,7 +250,7 @@ class PeerAvailabilityTests {
         Want want = cluster.want(worker(1), SEAT);
         cluster.pass(2 * DELAY);
         assertThat(cluster.isReady(voter(1))).isFalse();
-        assertThat(want.isServed()).as("by the other one alone").isFalse();
+        assertThat(want.isServed()).as("served by the remaining voter alone").isFalse();
         long took = cluster.passUntil(() -> cluster.isReady(voter(1)), 2 * LEASE.toNanos());
         assertThat(took).isBetween(EXCLUSION - 2 * DELAY, EXCLUSION);
         assertThat(cluster.passUntil(want::isServed, LEASE.toNanos())).isLessThanOrEqualTo(4 * RETRY + 2 * DELAY);

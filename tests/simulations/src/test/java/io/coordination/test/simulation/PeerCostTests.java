@@ -17,12 +17,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What acquiring, renewing, waiting and handing over cost, in messages and in message delays, where nothing fails. */
+/**
+ * Tests the cost of acquiring, renewing, waiting and handing over, in messages and message delays, when nothing fails.
+ */
 class PeerCostTests {
 
     private static final Resource SEAT = Resource.of("seat", "A-12");
 
-    /** A voter talks to itself for nothing. */
+    /** A voter needs no message to reach itself. */
     @ParameterizedTest
     @CsvSource({"3, worker-001, 3", "3, voter-1, 2", "5, worker-001, 5", "5, voter-1, 4", "1, worker-001, 1"})
     void aFreeLockCostsTwoDelaysAndAQuestionAndAnAnswerForEachVoter(int voters, String who, int others) {
@@ -38,7 +40,7 @@ class PeerCostTests {
         cluster.pass(10 * LEASE.toNanos());
         int renewals = cluster.messages() / (2 * others);
         assertThat(cluster.sent()).isEqualTo(Map.of("Ask", renewals * others, "Grant", renewals * others));
-        assertThat(renewals).as("in ten lease lengths").isBetween(30, 34);
+        assertThat(renewals).as("renewals in ten lease durations").isBetween(30, 34);
 
         cluster.forget();
         want.lease().close();
@@ -60,7 +62,7 @@ class PeerCostTests {
     void nothingIsSaidWhileNobodyWantsAnything() {
         SimulatedCluster cluster = SimulatedCluster.of(3, 2);
         cluster.pass(Duration.ofHours(1).toNanos());
-        assertThat(cluster.messages()).as("before anything was wanted").isZero();
+        assertThat(cluster.messages()).as("before any lock was requested").isZero();
         for (int i = 0; i < 20; i++) {
             cluster.has(worker(1 + i % 2), Resource.of("seat", "A-" + i))
                     .lease()
@@ -83,7 +85,10 @@ class PeerCostTests {
         assertThat(cluster.messages()).isZero();
     }
 
-    /** A voter that releases or waits saves a message or an answer, and one delay if it does both. */
+    /**
+     * If the releaser or the waiter is a voter, one request or response is saved. If both are, one delay is saved as
+     * well.
+     */
     @ParameterizedTest
     @CsvSource({
         "worker-001, worker-002, 2, 3, 3",
@@ -116,7 +121,7 @@ class PeerCostTests {
         for (Want next : waiters) {
             cluster.forget();
             assertThat(holder.handOverTo(next, cluster)).isEqualTo(2);
-            // All grants are there before it releases; one that comes later costs a Free of its own.
+            // Let all grants arrive before the release; a late grant would cost an additional Free message.
             cluster.pass(DELAY);
             holder = next;
             if (cluster.now() < waiters.get(0).askedAt + LEASE.toNanos() / 4) {
@@ -126,7 +131,9 @@ class PeerCostTests {
         }
     }
 
-    /** Where tickets are drawn in the same microsecond, so are bases: the next in the queue is told, and draws a new one. */
+    /**
+     * Tickets issued in the same microsecond have the same base, so the next waiter is notified and chooses a new one.
+     */
     @ParameterizedTest
     @ValueSource(ints = {1, 10, 100})
     void aBaseThatIsBehindCostsOneMoreRoundOfOneWaiter(int behind) {
@@ -155,18 +162,18 @@ class PeerCostTests {
             cluster.want(worker(i + 2), SEAT);
         }
         cluster.pass(150 * MILLIS);
-        // The owner is told of the first one only.
+        // The holder is notified of the first waiter only.
         Map<String, Integer> round = Map.of("Ask", 3 * waiters, "Queued", 3 * waiters, "Wanted", 3);
-        assertThat(cluster.sent()).as("a place in the queue").isEqualTo(round);
+        assertThat(cluster.sent()).as("joining the queue").isEqualTo(round);
         cluster.forget();
         cluster.pass(850 * MILLIS);
-        assertThat(cluster.sent()).as("once more, after 200 ms").isEqualTo(round);
+        assertThat(cluster.sent()).as("the retry after 200 ms").isEqualTo(round);
 
         cluster.forget();
         cluster.pass(LEASE.toNanos());
         Map<String, Integer> sent = cluster.sent();
         assertThat(sent).containsEntry("Queued", 9 * waiters).containsEntry("Wanted", 9);
-        assertThat(sent.get("Grant")).as("renewals of the holder").isBetween(9, 12);
+        assertThat(sent.get("Grant")).as("renewals by the holder").isBetween(9, 12);
         assertThat(sent).containsEntry("Ask", sent.get("Queued") + sent.get("Grant"));
         assertThat(sent).hasSize(4);
     }

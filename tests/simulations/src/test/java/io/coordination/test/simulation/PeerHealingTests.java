@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** After faults of every kind have stopped, everybody is served within a time that is known beforehand. */
+/** Verifies that once faults of all kinds have stopped, every waiter is served within a known time bound. */
 class PeerHealingTests {
 
     private static final Resource SEAT = Resource.of("seat", "A-12");
@@ -22,9 +22,9 @@ class PeerHealingTests {
     private static final int SEEDS = 60;
 
     /**
-     * The dead are granted what they wait for until they were silent for a lease length; what is granted to the last of them
-     * runs out 1.021 lease lengths later, and by then every voter is in. Then each has its turn; an answer that was missing is
-     * asked for after four retries at the latest.
+     * Returns the time bound. Dead waiters can still be granted the lock until they have been unresponsive for one
+     * lease duration. The last such grant expires 1.021 lease durations later, by which time every voter has rejoined.
+     * Each live waiter then takes its turn, and a missing response is requested again within four retry intervals.
      */
     private static long bound(int processes) {
         return LEASE.toNanos() * 2_021 / 1_000 + 800 * MILLIS + processes * (HOLD + 4 * DELAY);
@@ -50,10 +50,10 @@ class PeerHealingTests {
             most = Math.max(most, (double) took / bound(nodes.size()));
         }
         System.out.printf(
-                "healed: %d walks, %d crashes, all served within %.2f lease lengths, %.0f %% of the bound%n",
+                "healed: %d walks, %d crashes, all served within %.2f lease durations, %.0f %% of the" + " bound%n",
                 SEEDS, crashes, (double) longest / LEASE.toNanos(), 100 * most);
-        assertThat(most).as("of the bound").isLessThanOrEqualTo(1);
-        assertThat(longest).as("some have waited for the dead").isGreaterThan(LEASE.toNanos());
+        assertThat(most).as("share of the bound").isLessThanOrEqualTo(1);
+        assertThat(longest).as("some waiters were delayed by dead processes").isGreaterThan(LEASE.toNanos());
         assertThat(crashes).isGreaterThan(3 * SEEDS);
     }
 
@@ -90,7 +90,7 @@ class PeerHealingTests {
         return cluster;
     }
 
-    /** Wants it, has it, gives it back, again and again, while there are faults. */
+    /** Repeatedly requests, holds and releases the lock while faults are active. */
     private void live(SimulatedCluster cluster, String node, SplittableRandom random, boolean[] faulty) {
         if (faulty[0]) {
             if (cluster.isRunning(node) && cluster.process(node).machine.canAct()) {
@@ -105,7 +105,7 @@ class PeerHealingTests {
         }
     }
 
-    /** By a process that can act. */
+    /** Holds the lock briefly once it is granted, and releases it when the process is able to act. */
     private static void holdAndClose(SimulatedCluster cluster, Want want) {
         cluster.in(5 * MILLIS, () -> {
             if (want.isServed()) {
