@@ -12,13 +12,13 @@ import io.coordination.peer.Kept;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What processes and voters keep in mind of resources. */
+/** Tests the state that processes and voters retain for resources. */
 class PeerMemoryTests {
 
-    /** A voter keeps what nobody wants for this long at least, and for twice as long at most. */
+    /** A voter retains an unused record for at least this long, and at most twice as long. */
     private static final long KEEP = 2 * CLOCK_DIFFERENCE.toNanos();
 
-    /** By a process that votes as well, which saves a third of the messages; these take no time. */
+    /** Uses a process that is also a voter, which saves a third of the messages. Messages have no delay. */
     @Test
     void namesUsedOnceLeaveNothingBehind() {
         SimulatedCluster cluster = SimulatedCluster.of(3, 0);
@@ -39,7 +39,7 @@ class PeerMemoryTests {
             most = Math.max(most, cluster.process(voter(2)).member.records());
         }
         assertThat(served[0]).isEqualTo(names);
-        assertThat(most).as("records of a voter, at a name in each millisecond").isBetween((int) (KEEP / MILLIS), (int)
+        assertThat(most).as("records of a voter, with one new name per millisecond").isBetween((int) (KEEP / MILLIS), (int)
                 (2 * KEEP / MILLIS));
         cluster.pass(2 * KEEP);
         assertNothingIsKept(cluster);
@@ -62,7 +62,7 @@ class PeerMemoryTests {
         assertNothingIsKept(cluster);
     }
 
-    /** Also of those who died while they waited: their places in the queue end. */
+    /** This includes processes that die while waiting, whose queue entries expire. */
     @Test
     void whoDiesLeavesNothingBehind() {
         SimulatedCluster cluster = SimulatedCluster.of(3, 10);

@@ -15,15 +15,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** In which order processes are served that wait for one resource. */
+/** Tests the order in which processes that wait for one resource are served. */
 class PeerOrderTests {
 
     private static final Resource SEAT = Resource.of("seat", "A-12");
     private static final int PROCESSES = 8;
 
     /**
-     * A request that has reached the voters before another one was sent goes first, unless the clock of the other is behind by
-     * more than what lies between. Five rounds of eight processes that come and go, for each of the seeds.
+     * A request that reached the voters before another request was sent is served first, unless the other sender's
+     * clock is behind by more than the time between them. Each seed runs five rounds of eight processes that acquire
+     * and release the lock.
      */
     @ParameterizedTest
     @CsvSource({"0, false", "50, true", "500, true"})
@@ -47,8 +48,8 @@ class PeerOrderTests {
         System.out.println("clocks within " + clocksMillis + " ms: " + served + " served, " + outOfOrder
                 + " pairs out of order, overtaken by " + most / MILLIS + " ms at most");
         assertThat(served).isEqualTo(40 * 5 * PROCESSES);
-        assertThat(outOfOrder > 0).as("some are overtaken where clocks differ").isEqualTo(overtaken);
-        assertThat(most).as("how much later the other was sent").isLessThanOrEqualTo(clocksMillis * MILLIS);
+        assertThat(outOfOrder > 0).as("requests are overtaken only if clocks differ").isEqualTo(overtaken);
+        assertThat(most).as("how much later the overtaking request was sent").isLessThanOrEqualTo(clocksMillis * MILLIS);
     }
 
     private static List<Want> comeAndGo(SplittableRandom random, int clocksMillis) {
@@ -69,7 +70,7 @@ class PeerOrderTests {
         return wants;
     }
 
-    /** Comes after a while, holds for a while, and comes again. */
+    /** Requests the lock after a random delay, holds it for a random time, and repeats. */
     private static void come(
             SimulatedCluster cluster, String node, int times, SplittableRandom random, List<Want> wants) {
         if (times > 0) {
@@ -115,14 +116,14 @@ class PeerOrderTests {
         cluster.pass(LEASE.toNanos() * tenthsOfLease / 10);
         queue.holder.lease().close();
         cluster.pass(100 * MILLIS);
-        assertThat(queue.next.isServed()).as("it is the turn of another").isFalse();
+        assertThat(queue.next.isServed()).as("the lease is reserved for the paused waiter").isFalse();
         cluster.process(worker(2)).machine.resume(0);
         cluster.pass(100 * MILLIS);
         assertThat(queue.silent.isServed()).isTrue();
         assertThat(queue.silent.handOverTo(queue.next, cluster)).isEqualTo(2);
     }
 
-    /** One holds, one that waits falls silent, and one waits behind it. */
+    /** One holder, one waiter that is paused, and a second waiter behind it. */
     private static final class Queue {
 
         final Want holder;

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Once the store has answered a release, a call with zero wait on another instance gets the lock. */
+/** Once the store has responded to a release, a call with zero wait on another instance gets the lock. */
 class PeerReleaseTests {
 
     private static final Resource SEAT = Resource.of("seat", "A-12");
@@ -67,9 +67,9 @@ class PeerReleaseTests {
         Class<?> replies = Class.forName("io.coordination.peer.Replies");
         return Stream.of(
                 new Mutation(
-                        "R11 one confirmation less", "refused.*", Mutant.of(confirmations, "group.quorum()", "$0 - 1")),
+                        "R11 one confirmation too few", "refused.*", Mutant.of(confirmations, "group.quorum()", "$0 - 1")),
                 new Mutation(
-                        "R12 different holders refuse at once",
+                        "R12 different holders cause an immediate refusal",
                         "refused.*",
                         Mutant.of(replies, "&& isBlockedByOneHolder()", "")));
     }
@@ -126,7 +126,7 @@ class PeerReleaseTests {
     @Test
     void aRepeatedReleaseIsNotAnsweredEarlier() {
         SimulatedCluster cluster = SimulatedCluster.of(1, 1);
-        // The manager repeats the release after 100 ms
+        // The manager retries the release after 100 ms
         Want holder = cluster.want(worker(1), SEAT, ZERO_WAIT.withLease(Duration.ofSeconds(1)));
         cluster.passUntil(holder::isServed, LEASE.toNanos());
         cluster.sooner(worker(1), voter(1), -300 * MILLIS);
@@ -168,7 +168,10 @@ class PeerReleaseTests {
         }
     }
 
-    /** Takes the lock with zero wait and releases it. Returns the virtual time until the store answered the release. */
+    /**
+     * Acquires the lock with zero wait and releases it. Returns the virtual time until the store responded to the
+     * release.
+     */
     private static long call(SimulatedCluster cluster, String node) {
         Want want = cluster.want(node, SEAT, ZERO_WAIT);
         cluster.passUntil(() -> want.isServed() || want.isRefused(), LEASE.toNanos());

@@ -13,7 +13,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Several processes ask at once, and each voter hears of another one first. */
+/** Several processes request a lock at the same time, and the voters receive the requests in different orders. */
 class PeerSplitTests {
 
     private static final Resource SEAT = Resource.of("seat", "A-12");
@@ -21,7 +21,7 @@ class PeerSplitTests {
     private double latestFirst;
     private int mostMessages;
 
-    /** Which of the askers each of three voters hears first: all of the possibilities. */
+    /** Covers every combination of which requester each of three voters receives first. */
     @ParameterizedTest
     @CsvSource({
         "2, false, 2, 23",
@@ -46,10 +46,13 @@ class PeerSplitTests {
             decide(cluster, names);
         }
         assertThat(Math.ceil(latestFirst)).as("delays until the first grant").isEqualTo(delays);
-        assertThat(mostMessages).as("messages for each acquisition").isEqualTo(messages);
+        assertThat(mostMessages).as("messages per acquisition").isEqualTo(messages);
     }
 
-    /** Voters and workers, with wall clocks that differ; the order of arrival differs from voter to voter and in each direction. */
+    /**
+     * Uses voters and workers with different wall clocks. The order of arrival differs for each voter and in each
+     * direction.
+     */
     @ParameterizedTest
     @CsvSource({"3, 0", "3, 500", "5, 0", "5, 500"})
     void alsoWhereClocksDifferAndFiveVote(int voters, int clocksMillis) {
@@ -79,7 +82,7 @@ class PeerSplitTests {
             decide(cluster, names);
         }
         assertThat(Math.ceil(latestFirst)).as("delays until the first grant").isEqualTo(4);
-        assertThat(mostMessages).as("messages for each acquisition").isLessThanOrEqualTo(14 * voters);
+        assertThat(mostMessages).as("messages per acquisition").isLessThanOrEqualTo(14 * voters);
     }
 
     private void decide(SimulatedCluster cluster, List<String> names) {
@@ -94,7 +97,7 @@ class PeerSplitTests {
             open.removeIf(Want::isServed);
         }
         double last = wants.stream().mapToDouble(Want::delays).max().orElseThrow();
-        assertThat(last).as("the last one, each giving it back at once").isLessThanOrEqualTo(4 + 2 * names.size());
+        assertThat(last).as("delays until the last grant, if each holder releases immediately").isLessThanOrEqualTo(4 + 2 * names.size());
         cluster.pass(100 * MILLIS);
         mostMessages = Math.max(mostMessages, (cluster.messages() + names.size() - 1) / names.size());
     }

@@ -23,8 +23,9 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /**
- * Voters and workers on a network on which every message takes the same time and none is lost that is not told to be: what
- * happens then is exact, and is counted. Messages to the own node do not travel.
+ * Voters and workers on a network where every message takes the same time, and is lost only if the test says so. The
+ * outcome is therefore exact, and messages are counted. Messages that an instance sends to itself do not use the
+ * network.
  */
 final class SimulatedCluster {
 
@@ -35,7 +36,7 @@ final class SimulatedCluster {
 
     static final Duration LEASE = Duration.ofSeconds(10);
 
-    /** Wall clocks may differ by so much; records of what nobody wants are kept for twice as long. */
+    /** The maximum difference between wall clocks. Unused records are retained for twice as long. */
     static final Duration CLOCK_DIFFERENCE = Duration.ofSeconds(1);
 
     static final LockOptions PATIENT = LockOptions.defaults()
@@ -55,7 +56,7 @@ final class SimulatedCluster {
     private final Queue<Envelope> arriving = new ArrayDeque<>();
     private boolean withoutDelay;
 
-    /** With equal clocks; all voters are in. */
+    /** Returns a cluster with equal clocks, in which all voters have recovered. */
     static SimulatedCluster of(int voters, int workers) {
         SimulatedCluster cluster = new SimulatedCluster(voters);
         cluster.group.voters().forEach(voter -> cluster.start(voter, 0));
@@ -66,7 +67,7 @@ final class SimulatedCluster {
         return cluster;
     }
 
-    /** Nothing runs yet. */
+    /** Creates a cluster in which no process is running yet. */
     SimulatedCluster(int voters) {
         group = new PeerGroup(
                 IntStream.rangeClosed(1, voters)
@@ -81,14 +82,20 @@ final class SimulatedCluster {
         return "voter-" + number;
     }
 
-    /** In the order of their numbers; of tickets drawn at the same time, the name decides. */
+    /**
+     * Names are zero-padded to sort by number, because the name breaks ties between tickets issued at the same time.
+     */
     static String worker(int number) {
         return String.format("worker-%03d", number);
     }
 
     // ---- processes
 
-    /** @param aheadMillis by how much its wall clock is ahead of the true time */
+    /**
+     * Starts a process.
+     *
+     * @param aheadMillis how far its wall clock is ahead of the true time
+     */
     void start(String node, long aheadMillis) {
         long incarnation = incarnations.merge(node, 1L, Long::sum);
         SimulatedMachine machine = new SimulatedMachine(agenda, 1, aheadMillis * 1_000);
@@ -96,7 +103,7 @@ final class SimulatedCluster {
                 node, new SimulatedProcess(new ProcessId(node, incarnation), group, machine, this::send, member -> {}));
     }
 
-    /** It is not there any more, and what is on the way to it is lost. */
+    /** Kills the process. Messages in flight to it are lost. */
     void crash(String node) {
         SimulatedProcess process = process(node);
         process.machine.die();
@@ -105,7 +112,7 @@ final class SimulatedCluster {
         oldVoters.remove(node);
     }
 
-    /** Until it crashes, this voter confirms no release, as in releases 0.1 and 0.2. */
+    /** Until it crashes, this voter confirms no releases, as in releases 0.1 and 0.2. */
     void makeOld(String voter) {
         oldVoters.add(voter);
     }
@@ -126,7 +133,7 @@ final class SimulatedCluster {
         return isRunning(node) && process(node).member.state() == PeerState.READY;
     }
 
-    /** Lets the voters wait until what they may have granted before has run out; what they said on the way is not counted. */
+    /** Lets the voters wait until any earlier grants have expired. Messages sent in the meantime are not counted. */
     void comeIn() {
         pass(LEASE.toNanos() * 2);
         forget();
@@ -142,7 +149,7 @@ final class SimulatedCluster {
         cut.clear();
     }
 
-    /** Messages from the one to the other arrive so much before those that were sent at the same time. */
+    /** Makes messages on this link arrive the given time earlier than other messages sent at the same time. */
     void sooner(String from, String to, long nanos) {
         sooner.put(from + ">" + to, nanos);
     }
@@ -173,7 +180,10 @@ final class SimulatedCluster {
         }
     }
 
-    /** From now on messages take no time: they arrive when they are told to, in the order in which they were sent. */
+    /**
+     * From now on, messages take no time. They arrive when the test delivers them, in the order in which they were
+     * sent.
+     */
     void withoutDelay() {
         withoutDelay = true;
     }
@@ -184,9 +194,9 @@ final class SimulatedCluster {
         }
     }
 
-    // ---- what was said
+    // ---- message counts
 
-    /** By kind, since it was last forgotten. */
+    /** Returns the number of messages by kind since the counts were last reset. */
     Map<String, Integer> sent() {
         return Map.copyOf(sent);
     }
@@ -219,18 +229,18 @@ final class SimulatedCluster {
         while (agenda.next(end)) {}
     }
 
-    /** Lets time pass until then, and at most so long; says how long it took. */
+    /** Advances time until the condition holds, up to a timeout. Returns the elapsed time. */
     long passUntil(BooleanSupplier happened, long atMost) {
         long begin = agenda.now();
         while (!happened.getAsBoolean()) {
             if (!agenda.next(begin + atMost)) {
-                throw new AssertionError("not within " + atMost / MILLIS + " ms");
+                throw new AssertionError("The condition was not met within " + atMost / MILLIS + " ms");
             }
         }
         return agenda.now() - begin;
     }
 
-    // ---- wanting
+    // ---- acquisitions
 
     Want want(String node, Resource resource) {
         return want(node, resource, PATIENT);
@@ -240,13 +250,13 @@ final class SimulatedCluster {
         return new Want(process(node), resource, options, agenda);
     }
 
-    /** Wants it, and lets time pass until it has it. */
+    /** Requests the resource, and advances time until it is granted. */
     Want has(String node, Resource resource) {
-        Want want = want(node, resource);
-        passUntil(want::isServed, 10 * LEASE.toNanos());
-        // The answers that were not needed any more are on their way.
+        Want acquisition = want(node, resource);
+        passUntil(acquisition::isServed, 10 * LEASE.toNanos());
+        // Let the remaining responses arrive, which were not needed for the majority.
         pass(2 * DELAY);
-        return want;
+        return acquisition;
     }
 
     List<Want> wantAll(List<String> nodes, Resource resource) {

@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** One acquisition by one process, and when what became of it. */
+/** One acquisition by one process, with its outcome and timing. */
 final class Want {
 
     final SimulatedProcess process;
 
-    /** True time. */
+    /** The time of the request, in true time. */
     final long askedAt;
 
     private final List<LeaseLoss> losses = new ArrayList<>();
@@ -23,7 +23,7 @@ final class Want {
     private @Nullable Lease lease;
     private @Nullable Throwable refused;
 
-    @SuppressWarnings("FutureReturnValueIgnored") // both outcomes are kept
+    @SuppressWarnings("FutureReturnValueIgnored") // both outcomes are recorded
     Want(SimulatedProcess process, Resource resource, LockOptions options, Agenda agenda) {
         this.process = process;
         this.agenda = agenda;
@@ -62,12 +62,12 @@ final class Want {
         return settledAt;
     }
 
-    /** How long it took, in message delays. */
+    /** Returns how long the acquisition took, in message delays. */
     double delays() {
         return (double) (settledAt - askedAt) / SimulatedCluster.DELAY;
     }
 
-    /** Gives it back; how long until the other has it, in message delays. */
+    /** Releases the lease, and returns the number of message delays until the next waiter holds it. */
     double handOverTo(Want next, SimulatedCluster cluster) {
         long released = agenda.now();
         lease().close();

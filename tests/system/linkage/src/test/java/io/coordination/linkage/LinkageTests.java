@@ -19,14 +19,20 @@ import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.util.ClassUtils;
 
-/** The product is compiled with Spring Boot 4, so the compiler accepts types and members that 3.5 lacks. This test finds them. */
+/**
+ * The product is compiled against Spring Boot 4, so the compiler accepts types and members that Spring Boot 3.5 lacks.
+ * This test finds them.
+ */
 class LinkageTests {
 
     private static final JavaClasses PRODUCT = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
             .importPackages("io.coordination");
 
-    /** Our class, then what it uses. Add a line only if Spring Boot 3.5 never runs that code. */
+    /**
+     * Each line names one of our classes, followed by the type or member that it uses. Add a line only if that code
+     * never runs on Spring Boot 3.5.
+     */
     private static final String GUARDED = """
             CoordinationHealthAutoConfiguration org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator
             CoordinationHealthAutoConfiguration org.springframework.boot.health.contributor.HealthIndicator
@@ -59,7 +65,10 @@ class LinkageTests {
         assertThat(missing).containsExactlyInAnyOrderElementsOf(GUARDED.lines().toList());
     }
 
-    /** Spring Boot 3.5 answers 400 to a request without a parameter that has only the {@code Nullable} of JSpecify. */
+    /**
+     * Spring Boot 3.5 responds with 400 if a request omits a parameter that is annotated only with JSpecify's
+     * {@code Nullable}.
+     */
     @Test
     void optionalParametersOfEndpointsAreOptional() {
         assertThat(PRODUCT.stream()

@@ -27,7 +27,7 @@ record Database(Server server, String url) {
 
     private static final Map<Server, List<String>> AUTOMATIC = new EnumMap<>(Server.class);
 
-    /** The schema that {@code initialize-schema: always} gives an empty database. */
+    /** Returns the schema that {@code initialize-schema: always} creates in an empty database. */
     static List<String> automaticSchema(Server server) {
         return AUTOMATIC.computeIfAbsent(server, unused -> {
             Database database = server.emptyDatabase();
@@ -48,7 +48,7 @@ record Database(Server server, String url) {
         return run(script, UnaryOperator.identity());
     }
 
-    /** As {@code spring.sql.init} does, which removes comments. */
+    /** Runs a script as {@code spring.sql.init} does, which strips comments. */
     Database run(String script, UnaryOperator<String> change) {
         byte[] sql = change.apply(read(script)).getBytes(StandardCharsets.UTF_8);
         new ResourceDatabasePopulator(new ByteArrayResource(sql)).execute(dataSource());
@@ -63,7 +63,7 @@ record Database(Server server, String url) {
         }
     }
 
-    /** A line for each column and each index of the starter's tables. */
+    /** Returns one line for each column and each index of the starter's tables. */
     List<String> schema() {
         return jdbc().execute((Connection connection) -> {
             TreeSet<String> lines = new TreeSet<>();
@@ -88,7 +88,7 @@ record Database(Server server, String url) {
         });
     }
 
-    /** The columns by the name of their index. H2 gives the same index different names. */
+    /** Returns the columns of each index, by index name. H2 generates different names for the same index. */
     private static Map<String, String> indexes(Connection connection, String table) throws SQLException {
         Map<String, String> indexes = new TreeMap<>();
         try (ResultSet row = connection.getMetaData().getIndexInfo(connection.getCatalog(), null, table, false, true)) {

@@ -34,7 +34,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** Flyway and Liquibase, with the lines of the manual. */
+/** Tests Flyway and Liquibase with the configuration from the manual. */
 @ExtendWith(OutputCaptureExtension.class)
 class MigrationToolsTests {
 
@@ -100,7 +100,7 @@ class MigrationToolsTests {
         assertThat(output).doesNotContain("from the jar of the starter");
     }
 
-    /** These beans hide some failures, so a use before the migration need not show. */
+    /** These beans suppress some failures, so using a table before the migration might go unnoticed. */
     private static List<String> beansWithTables(ConfigurableListableBeanFactory beans) {
         Pattern types = Pattern.compile(
                 "io\\.coordination\\.(jdbc\\.\\w+|.*\\.(TableInitializerBean|LockConnections|JdbcWakeUps|NodeIdClaim|FallbackJobStore))");
@@ -145,7 +145,7 @@ class MigrationToolsTests {
         if (tool.equals("flyway")) {
             migrate(database, "spring.flyway.enabled=true");
         }
-        assertThat(database.schema()).as("without the line of the manual").isEmpty();
+        assertThat(database.schema()).as("without the configuration from the manual").isEmpty();
         AutomaticTables.create(database.dataSource());
         database.jdbc().execute("insert into coordination_fence values ('1', 'seat', '', 7, null)");
         database.jdbc().execute("drop table coordination_outbox_key");

@@ -28,7 +28,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.NestedExceptionUtils;
 
-/** Each feature names the table that it misses, and the script for its database. */
+/** Each feature reports the table that is missing, and the script for its database. */
 @ExtendWith(OutputCaptureExtension.class)
 class MissingTablesTests {
 
@@ -45,14 +45,18 @@ class MissingTablesTests {
         "coordination.operations.durable.table=shop_operation"
     };
 
-    /** @param table its name after the prefix */
+    /**
+     * A call that uses a table.
+     *
+     * @param table the table name without the prefix
+     */
     private record Use(String feature, String table, String column, ThrowingCallable call) {}
 
     private static List<Use> uses(ConfigurableApplicationContext started, Database database, String prefix) {
         Shop shop = started.getBean(Shop.class);
         Inbox inbox = started.getBean(Inbox.class);
         MessageId message = new MessageId(new ProcessId("box", 1), 1);
-        // The application's own ones would use notifications on PostgreSQL, and memory for a minute
+        // The application's own beans would use notifications on PostgreSQL, and fall back to memory for a minute
         var mailbox = new TableMailbox(database.dataSource(), new MailboxTable(prefix + "mailbox"), TIMEOUT);
         var jobs = new JdbcJobStore(database.dataSource(), new JobTable(prefix + "job", ""), TIMEOUT);
         return List.of(
@@ -65,7 +69,7 @@ class MissingTablesTests {
                         "stamp",
                         () -> started.getBean(SharedStateStore.class).load("order", "1")),
                 new Use("inbox", "inbox", "last_number", () -> inbox.handleOnce("board", message, () -> {})),
-                new Use("senders of the inbox", "inbox", "sender", inbox::senders),
+                new Use("inbox senders", "inbox", "sender", inbox::senders),
                 new Use("outbox", "outbox", "topic", shop::sell),
                 new Use("durable topics", "outbox_log", "payload", shop::sell),
                 new Use("listeners", "outbox_cursor", "seen_at", started.getBean(DurableListeners.class)::backlogs),
@@ -113,7 +117,7 @@ class MissingTablesTests {
                 .doesNotContain("Create it", "initialize-schema");
     }
 
-    /** The exception of a durable operation says what has become of it, and its cause says why. */
+    /** The exception of a durable operation reports its outcome, and the cause reports the reason. */
     private static Throwable failureOf(Use use) {
         Throwable failure = catchThrowable(use.call());
         return failure instanceof DurableOperationException ? failure.getCause() : failure;

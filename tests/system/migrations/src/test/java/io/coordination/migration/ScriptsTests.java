@@ -19,7 +19,7 @@ import org.springframework.core.io.ByteArrayResource;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 
-/** The scripts give the schema of {@code initialize-schema: always}. */
+/** The scripts produce the same schema as {@code initialize-schema: always}. */
 class ScriptsTests {
 
     @ParameterizedTest
@@ -48,7 +48,7 @@ class ScriptsTests {
         assertThat(database.schema()).isEqualTo(Database.automaticSchema(server));
     }
 
-    /** With the column, ids are computed in another way, so held locks, tokens and states would not be found. */
+    /** With this column, ids are computed differently, so existing locks, tokens and states would not be found. */
     @ParameterizedTest
     @EnumSource
     void theTablesOfRelease01StayWithoutTheColumnApplication(Server server) throws IOException {
@@ -97,7 +97,9 @@ class ScriptsTests {
         return URI.create(database.url().substring("jdbc:".length()));
     }
 
-    /** The script of all tables finds some of them, and the last one finds all. */
+    /**
+     * The script for all tables runs when some of them already exist, and the last script runs when all of them exist.
+     */
     private static void runAll(Database database, String... command) throws Exception {
         Server server = database.server();
         Process client = new ProcessBuilder(command).redirectErrorStream(true).start();
@@ -118,7 +120,7 @@ class ScriptsTests {
 
     private static Database createdBy(String release, Server server) throws IOException {
         ResourceDatabasePopulator scripts = new ResourceDatabasePopulator();
-        // As that release does: MySQL and MariaDB read the comments
+        // Keep the comments, as that release does, because MySQL and MariaDB execute them
         scripts.setBlockCommentStartDelimiter("/*-");
         try (ZipFile jar =
                 new ZipFile("../../compatibility/released/" + release + "/coordination-spring-boot-starter.jar")) {

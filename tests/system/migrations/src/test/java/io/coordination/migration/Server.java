@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.util.function.SingletonSupplier;
 
-/** The servers that have scripts. Each starts when a test needs it, and ends with the JVM. */
+/** The database servers for which scripts exist. Each starts when a test first needs it, and stops with the JVM. */
 enum Server {
     H2 {
         @Override
@@ -39,14 +39,14 @@ enum Server {
     MYSQL {
         @Override
         String create(String name) {
-            // The table of Liquibase's own history has no primary key
+            // Liquibase's own history table has no primary key
             return MySql.url(name) + "&sessionVariables=sql_require_primary_key=off";
         }
     };
 
     private static final AtomicInteger DATABASES = new AtomicInteger();
 
-    /** Returns the URL, with the user. */
+    /** Creates a database, and returns its URL including the user. */
     abstract String create(String name);
 
     Database emptyDatabase() {

@@ -37,7 +37,10 @@ class Shop {
         this.messages = messages;
     }
 
-    /** Uses tables while it is created. As the first bean of the application, it comes before Flyway and Liquibase unless it depends on them. */
+    /**
+     * Uses tables during its own creation. As the application's first bean, it is created before Flyway and Liquibase
+     * unless it depends on them.
+     */
     @Lazy(false)
     static class EarlyBean {
 

@@ -23,7 +23,10 @@ import org.springframework.data.redis.connection.jedis.JedisClientConfiguration;
 import org.springframework.data.redis.connection.jedis.JedisConnectionFactory;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 
-/** The script of all tables also creates the table of states, which decides where an application with Redis keeps them. */
+/**
+ * The script for all tables also creates the state table, which determines where an application with Redis stores its
+ * states.
+ */
 class StatesInRedisTests {
 
     private static final StoredState PAID = new StoredState("paid", 1, 0, "pay", "stamp", "definition", null);
@@ -61,7 +64,7 @@ class StatesInRedisTests {
     static Stream<RedisConnectionFactory> clients() {
         var server = new RedisStandaloneConfiguration(
                 "localhost", RealRedis.connections().getPort());
-        // By default Jedis gives up after two seconds
+        // By default, Jedis times out after two seconds
         var patient = JedisClientConfiguration.builder()
                 .connectTimeout(Duration.ofMinutes(1))
                 .readTimeout(Duration.ofMinutes(1))

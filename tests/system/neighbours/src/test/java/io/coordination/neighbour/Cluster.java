@@ -25,7 +25,10 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 
-/** An application of a certain kind and a plain one, both of which vote. All tests share the plain one. */
+/**
+ * An application of a specific kind and a plain application, both of which are voters. All tests share the plain
+ * application.
+ */
 final class Cluster implements AutoCloseable {
 
     private static final Resource LOCK = Resource.named("neighbour");
@@ -47,14 +50,14 @@ final class Cluster implements AutoCloseable {
         }
     }
 
-    /** Whether each of the two keeps the other out. */
+    /** Asserts that each of the two instances excludes the other. */
     void assertThatLocksHold() throws InterruptedException {
         for (ConfigurableApplicationContext holder : List.of(app, PLAIN)) {
             ConfigurableApplicationContext other = holder == app ? PLAIN : app;
             Lease lease = locks(holder).acquire(LOCK);
             CompletableFuture<Lease> waiting = locks(other).acquireAsync(LOCK, LockOptions.defaults());
             try (lease) {
-                Awaitility.await("the other instance is told that the lock is held")
+                Awaitility.await("the other instance sees that the lock is held")
                         .pollInterval(Duration.ofMillis(5))
                         .until(() -> locks(other)
                                 .status(LOCK)

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** DevTools restarts an application inside its JVM: with other class loaders, and at the same ports. */
+/** DevTools restarts an application within its JVM, with new class loaders and on the same ports. */
 class DevToolsTests {
 
     private static final Pattern LINE = Pattern.compile("run (\\d) token (\\d+) loader (\\w+)");

@@ -21,7 +21,7 @@ import org.springframework.security.web.server.SecurityWebFilterChain;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Reactive applications, lazy ones, those with virtual threads, and those with a port for management. */
+/** Tests reactive applications, lazy applications, and applications with virtual threads or a management port. */
 class OtherKindsTests {
 
     @Test

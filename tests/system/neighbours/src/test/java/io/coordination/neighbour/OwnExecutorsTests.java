@@ -20,7 +20,7 @@ import org.springframework.messaging.MessageChannel;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.annotation.EnableScheduling;
 
-/** Spring Boot makes executors where the application has none; those of the starter must not count. */
+/** Spring Boot creates executors if the application has none. The starter's executors must not suppress them. */
 class OwnExecutorsTests {
 
     @Test

@@ -12,7 +12,7 @@ import org.springframework.security.web.SecurityFilterChain;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Applications with Spring Security: nothing is opened, and nothing has to be. */
+/** Tests applications with Spring Security. The starter opens no paths, and needs none to be opened. */
 class OwnSecurityTests {
 
     @Test

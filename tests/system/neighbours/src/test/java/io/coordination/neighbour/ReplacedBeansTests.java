@@ -39,7 +39,7 @@ import org.springframework.test.context.bean.override.convention.TestBean;
 import org.springframework.test.context.bean.override.mockito.MockitoBean;
 import org.springframework.test.context.bean.override.mockito.MockitoSpyBean;
 
-/** Tests of an application replace beans that have annotated methods. */
+/** An application's tests may replace beans that have annotated methods. */
 @ExtendWith(OutputCaptureExtension.class)
 class ReplacedBeansTests {
 

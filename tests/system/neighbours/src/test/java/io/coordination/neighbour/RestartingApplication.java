@@ -15,7 +15,7 @@ import org.springframework.boot.devtools.restart.Restarter;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** Says the token of a lock, has itself restarted by DevTools, says that of the next one, and ends. */
+/** Prints the token of a lock, restarts itself through DevTools, prints the next token, and exits. */
 @Configuration(proxyBeanMethods = false)
 @EnableAutoConfiguration
 public class RestartingApplication {
@@ -31,7 +31,7 @@ public class RestartingApplication {
     @Bean
     ApplicationRunner lockAndRestart(DistributedLockManager locks) {
         return arguments -> {
-            // What lives in a class is gone with its loader after a restart
+            // Use a system property, because static state is lost with the class loader on a restart
             int run = Integer.getInteger(RUNS, 0) + 1;
             System.setProperty(RUNS, Integer.toString(run));
             Thread next = new Thread(() -> lock(locks, run), "next");
@@ -55,7 +55,7 @@ public class RestartingApplication {
         }
     }
 
-    /** An instance that has just started may not ask yet. */
+    /** Retries, because an instance that has just started cannot request locks yet. */
     private static Lease acquire(DistributedLockManager locks, LockOptions options) throws InterruptedException {
         long end = System.nanoTime() + Duration.ofSeconds(60).toNanos();
         while (true) {

@@ -5,7 +5,10 @@ import javax.sql.DataSource;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 
-/** Creates the tables as {@code initialize-schema: always} does, also those that an application creates only when it needs them. */
+/**
+ * Creates the tables as {@code initialize-schema: always} does, including those that an application creates only on
+ * demand.
+ */
 public final class AutomaticTables {
 
     private AutomaticTables() {}
