@@ -44,7 +44,7 @@ class ManyLeasesTests {
                     .toList();
             long taken = time.nanos();
 
-            Awaitility.await("each lease counts from a renewal")
+            Awaitility.await("every lease has been renewed")
                     .atMost(Duration.ofMinutes(1))
                     .until(() -> leases.stream()
                             .allMatch(lease -> lease.state() == LeaseState.LOST

@@ -10,17 +10,17 @@ import java.nio.file.Path;
 import java.util.List;
 import org.awaitility.Awaitility;
 
-/** A real PgBouncer that gives each transaction another connection. */
+/** A real PgBouncer in transaction pooling mode, so that each transaction may use a different connection. */
 public final class PgBouncer implements AutoCloseable {
 
     private final int port = FreePort.find();
     private final Process process;
 
     /**
-     * Starts it.
+     * Starts PgBouncer.
      *
-     * @param postgres port of the database
-     * @param settings file to write
+     * @param postgres the port of the database
+     * @param settings the configuration file to write
      */
     public PgBouncer(int postgres, Path settings) throws IOException {
         String program = Program.find("Install PgBouncer", "pgbouncer").toString();
@@ -37,12 +37,12 @@ public final class PgBouncer implements AutoCloseable {
                 pool_mode = transaction
                 ignore_startup_parameters = extra_float_digits
                 """.formatted(postgres, port)
-                        // It refuses to run as root
+                        // PgBouncer refuses to run as root
                         + (System.getProperty("user.name").equals("root") ? "user = nobody\n" : ""));
         process = new ProcessBuilder(List.of(program, "-q", settings.toString()))
                 .inheritIO()
                 .start();
-        Awaitility.await("PgBouncer listens")
+        Awaitility.await("PgBouncer is listening")
                 .ignoreExceptionsInstanceOf(IOException.class)
                 .until(() -> {
                     try (Socket connected = new Socket(InetAddress.getLoopbackAddress(), port)) {

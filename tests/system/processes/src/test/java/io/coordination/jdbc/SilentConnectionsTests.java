@@ -41,7 +41,10 @@ import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
-/** A firewall forgets the open connections and tells neither end, while new ones work. The clients have their default timeouts. */
+/**
+ * Simulates a firewall that silently drops open connections while still allowing new ones. The clients use their
+ * default timeouts.
+ */
 @Timeout(120)
 class SilentConnectionsTests {
 

@@ -19,7 +19,7 @@ import org.awaitility.Awaitility;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/** Processes of one application that write to PostgreSQL, and the means to pause and kill them. */
+/** Processes of one application that write to PostgreSQL, with methods to pause and kill them. */
 final class Applications implements AutoCloseable {
 
     final JdbcTemplate jdbc;
@@ -29,14 +29,16 @@ final class Applications implements AutoCloseable {
     private final List<String> settings;
     private final Map<String, Process> processes = new ConcurrentHashMap<>();
 
-    /** Starts the database, with the tables of the starter and a table of events. */
+    /** Starts the database and creates the starter's tables and an event table. */
     Applications(String name) throws IOException {
         this(name, Store.POSTGRESQL::journal, List.of("--coordination.peers.enabled=false"));
     }
 
     /**
-     * @param server starts the database, and gets the file for its log
-     * @param settings further arguments of each process
+     * Starts the given database and creates the tables.
+     *
+     * @param server starts the database, given the path of its log file
+     * @param settings additional arguments for each process
      */
     Applications(String name, Function<Path, Journal> server, List<String> settings) throws IOException {
         this.settings = settings;
@@ -53,7 +55,11 @@ final class Applications implements AutoCloseable {
         }
     }
 
-    /** @param ownProperties are added to the default properties, or replace them */
+    /**
+     * Starts a process.
+     *
+     * @param ownProperties properties that extend or override the defaults
+     */
     void start(Class<?> application, String node, Map<String, Object> ownProperties) throws IOException {
         Map<String, Object> properties = new HashMap<>();
         properties.put("coordination.node-id", node);
@@ -67,7 +73,7 @@ final class Applications implements AutoCloseable {
         processes.put(node, Jvm.start(application, arguments, logs.resolve(node + ".log")));
     }
 
-    /** The URL of the database, with the delay of a network. */
+    /** Returns the database URL with simulated network latency. */
     String distantUrl() {
         return database.url() + "&socketFactory=" + DelayedSockets.class.getName();
     }
@@ -76,10 +82,13 @@ final class Applications implements AutoCloseable {
         processes.get(node).destroyForcibly().waitFor();
     }
 
-    /** Sends SIGTERM, and waits until the process has ended. Process.destroy would also close the input, which halts it. */
+    /**
+     * Sends SIGTERM and waits for the process to exit. Process.destroy is not used, because it also closes the standard
+     * input, which halts the process.
+     */
     void stop(String node) throws IOException, InterruptedException {
         signal(node, "TERM");
-        await(node + " has ended", () -> !isAlive(node));
+        await(node + " has exited", () -> !isAlive(node));
     }
 
     boolean isAlive(String node) {
@@ -96,25 +105,28 @@ final class Applications implements AutoCloseable {
     }
 
     /**
-     * Lets a process take its lock and report {@code holds}, pauses it until another process has replaced it, and lets it try its transaction. The guard
-     * must refuse that.
+     * Makes a process acquire its lock and report {@code holds}, pauses it until another process has taken over the
+     * lock, and then lets it attempt its transaction. The guard must reject that transaction.
      *
-     * @param writesOfOthers counts the writes that show a later holder
+     * @param writesOfOthers a query that counts the writes made by later holders
      */
     void assertReplacedHolderIsRefused(String node, String writesOfOthers) throws IOException, InterruptedException {
         sendLine(node);
-        await("it holds its lock", () -> events().contains("holds"));
+        await("the process holds its lock", () -> events().contains("holds"));
         signal(node, "STOP");
         long before = number(writesOfOthers);
         await("another process writes under that lock", () -> number(writesOfOthers) > before);
         signal(node, "CONT");
         sendLine(node);
-        await("it has tried its transaction", () -> events().size() == 2);
+        await("the process has attempted its transaction", () -> events().size() == 2);
 
         assertThat(events()).containsExactlyInAnyOrder("holds", "refused");
     }
 
-    /** Waits until each of these nodes has added so many rows to a table that has an id and a node in each row. */
+    /**
+     * Waits until each given instance has added the given number of rows to a table with the columns {@code id} and
+     * {@code node}.
+     */
     void awaitRows(String table, int rows, String... nodes) {
         long last = number("select coalesce(max(id), 0) from " + table);
         for (String node : nodes) {

@@ -26,9 +26,11 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * An application in a process of its own that makes random transfers between accounts. It ends with the process that has started it.
+ * An application, run as a separate process, that makes random transfers between accounts. It exits when its parent
+ * process does.
  *
- * <p>A line on its input makes it lock the accounts 0 and 1, and the next line makes it transfer between them. No other transfer uses account 0.
+ * <p>A line on its standard input makes it lock accounts 0 and 1, and the next line makes it transfer between them. No
+ * other transfer uses account 0.
  */
 @Configuration(proxyBeanMethods = false)
 @EnableAutoConfiguration
@@ -51,7 +53,7 @@ class BankInstance {
         }
         BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         while (input.readLine() != null) {
-            // Without a frame nothing checks the leases before the commit, except the guard
+            // Without a lease frame, only the guard checks the leases before the commit
             try (Lease both =
                     started.getBean(DistributedLockManager.class).acquireAll(List.of(account(0), account(1)))) {
                 bank.report("holds");

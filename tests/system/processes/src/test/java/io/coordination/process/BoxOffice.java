@@ -5,7 +5,7 @@ import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.Lease;
 import java.util.function.Consumer;
 
-/** A method with the annotation, as an application has it. */
+/** A bean with an annotated method, as a typical application would have. */
 class BoxOffice {
 
     private final DistributedLockManager locks;

@@ -17,7 +17,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** Clients that buy tickets. After a failure, and sometimes after a success, a client repeats its order on the next instance. */
 final class Buyers implements AutoCloseable {
 
-    /** Of each instance, for each kind of purchase. Together they need more connections than its pool has. */
+    /**
+     * The number of clients per instance and kind of purchase. Together they need more connections than the instance's
+     * pool has.
+     */
     private static final int CLIENTS = 10;
 
     private static final int HOT_SEATS = 4;
@@ -26,7 +29,7 @@ final class Buyers implements AutoCloseable {
     private static final int LONGEST_PAUSE_MILLIS = 600;
     private static final Duration TIMEOUT = Duration.ofSeconds(4);
 
-    /** An answer that says that a purchase has succeeded. */
+    /** A response that confirms a successful purchase. */
     record Confirmation(String order, String payment) {}
 
     private final List<Integer> ports;
@@ -49,7 +52,7 @@ final class Buyers implements AutoCloseable {
         }
     }
 
-    /** The instances may still work on requests afterwards. */
+    /** Stops the clients. The instances may still be processing requests afterwards. */
     void stop() throws InterruptedException {
         close();
         assertThat(threads.awaitTermination(1, TimeUnit.MINUTES))
@@ -97,7 +100,7 @@ final class Buyers implements AutoCloseable {
             confirmations.add(new Confirmation(order, Http.call(port, TIMEOUT, purchase.name(), order, seat)));
             return true;
         } catch (UncheckedIOException failed) {
-            // The instance has logged the failure, or is hit by a fault
+            // The instance has logged the failure, or is affected by an injected fault
             return false;
         }
     }

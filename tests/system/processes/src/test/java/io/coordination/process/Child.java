@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** An {@link Instance} in a process of its own, as whoever started it sees it. For one thread. */
+/** The parent's handle to an {@link Instance} that runs as a separate process. Not thread-safe. */
 final class Child {
 
     private static final long PATIENCE = 60;
@@ -50,12 +50,12 @@ final class Child {
         return readyAt != Long.MAX_VALUE;
     }
 
-    /** When it became ready, by {@link System#nanoTime}. */
+    /** Returns the {@link System#nanoTime} at which the process became ready. */
     long readyAt() {
         return readyAt;
     }
 
-    /** Tells it what {@link Orders} understands. */
+    /** Sends a command that {@link Orders} understands. */
     void tell(String order) {
         try {
             process.getOutputStream().write((order + "\n").getBytes(StandardCharsets.UTF_8));
@@ -65,17 +65,17 @@ final class Child {
         }
     }
 
-    /** What it said next, of this kind, about what it was told to do. */
+    /** Waits for the next response of the given kind to a command. */
     Line answer(Kind kind) {
         while (true) {
             Line line;
             try {
                 line = answers.poll(PATIENCE, TimeUnit.SECONDS);
             } catch (InterruptedException e) {
-                throw new IllegalStateException("Nobody interrupts tests.", e);
+                throw new IllegalStateException("The test was interrupted unexpectedly.", e);
             }
             if (line == null) {
-                throw new IllegalStateException(run + " did not say " + kind + " for " + PATIENCE + " s.");
+                throw new IllegalStateException(run + " did not report " + kind + " within " + PATIENCE + " s.");
             }
             if (line.kind() == kind) {
                 return line;
@@ -108,12 +108,12 @@ final class Child {
         signal(signal);
         try {
             if (!process.waitFor(PATIENCE, TimeUnit.SECONDS)) {
-                history.violated(run + " did not end within " + PATIENCE + " s after SIG" + signal + ".");
+                history.violated(run + " did not exit within " + PATIENCE + " s after SIG" + signal + ".");
                 process.destroyForcibly().waitFor();
             }
             reader.join();
         } catch (InterruptedException e) {
-            throw new IllegalStateException("Nobody interrupts tests.", e);
+            throw new IllegalStateException("The test was interrupted unexpectedly.", e);
         }
         run.ended(alive);
     }
@@ -125,16 +125,16 @@ final class Child {
                     .start()
                     .waitFor();
             if (code != 0) {
-                throw new IllegalStateException(run + " cannot be sent SIG" + signal + ": kill ended with " + code);
+                throw new IllegalStateException("Failed to send SIG" + signal + " to " + run + ": kill exited with " + code);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
-            throw new IllegalStateException("Nobody interrupts tests.", e);
+            throw new IllegalStateException("The test was interrupted unexpectedly.", e);
         }
     }
 
-    // ---- what it says
+    // ---- output
 
     private void listen() {
         try (BufferedReader lines = process.inputReader(StandardCharsets.UTF_8)) {
@@ -142,14 +142,14 @@ final class Child {
                 if (Line.isWhole(text)) {
                     heard(Line.parse(text));
                 } else if (!isToEnd) {
-                    history.violated(run + " said half a line: " + text);
+                    history.violated(run + " printed an incomplete line: " + text);
                 }
             }
         } catch (IOException | RuntimeException e) {
-            history.violated(run + " cannot be heard: " + e);
+            history.violated("Failed to read the output of " + run + ": " + e);
         }
         if (!isToEnd) {
-            history.violated(run + " ended by itself.");
+            history.violated(run + " exited unexpectedly.");
         }
     }
 

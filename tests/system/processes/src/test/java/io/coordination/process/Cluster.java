@@ -22,11 +22,11 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 
-/** Instances under load, the wires between them, and the database to which they write. For one thread. */
+/** Instances under load, the network connections between them, and the database that they write to. Not thread-safe. */
 final class Cluster implements AutoCloseable {
 
     static final List<String> NODES = List.of("box-a", "box-b", "box-c");
-    /** Of locks, leaders and votes. A renewed lease outlasts a pause of two seconds. */
+    /** The lease duration for locks, leaders and votes. A renewed lease outlasts a pause of two seconds. */
     static final Duration LEASE = Duration.ofSeconds(4);
 
     private static final String SEAT = "0";
@@ -45,7 +45,11 @@ final class Cluster implements AutoCloseable {
     private final Map<String, Child> children = new TreeMap<>();
     private int runs;
 
-    /** @param more arguments for all instances */
+    /**
+     * Starts all instances with the peers store.
+     *
+     * @param more additional arguments for all instances
+     */
     Cluster(String name, long seed, String... more) {
         this(name, seed, Store.PEERS, Product.today(List.of()), more);
     }
@@ -53,14 +57,14 @@ final class Cluster implements AutoCloseable {
     /**
      * Starts all instances.
      *
-     * @param product what they run with, unless they are started with another one later
-     * @param more arguments for all instances
+     * @param product the version that the instances run, unless they are later restarted with another one
+     * @param more additional arguments for all instances
      */
     Cluster(String name, long seed, Store store, Product product, String... more) {
         this(name, seed, store, product, NODES, more);
     }
 
-    /** Starts instances that are not listed, and find each other in the store. */
+    /** Starts instances without a member list, which discover each other through the store. */
     static Cluster ofCopies(String name, int copies, Store store, Product product, String... more) {
         return new Cluster(
                 name,
@@ -107,7 +111,7 @@ final class Cluster implements AutoCloseable {
     Child child(String node) {
         Child child = children.get(node);
         if (child == null) {
-            throw new IllegalArgumentException("There is no node " + node + ".");
+            throw new IllegalArgumentException("There is no instance with the node id " + node + ".");
         }
         return child;
     }
@@ -121,7 +125,7 @@ final class Cluster implements AutoCloseable {
         Run run = new Run(node, runs);
         List<String> arguments = arguments(run);
         for (String argument : with.arguments()) {
-            // Spring joins the values of an argument that is given twice
+            // Spring would join the values of a repeated argument
             String name = argument.split("=", 2)[0] + "=";
             arguments.removeIf(each -> each.startsWith(name));
             arguments.add(argument);
@@ -129,16 +133,17 @@ final class Cluster implements AutoCloseable {
         children.put(node, new Child(run, with.classPath(), arguments, directory.resolve(node + ".log"), history));
     }
 
-    /** Has a node hold a seat, and nothing else, until it is told otherwise. */
+    /** Makes an instance hold one seat, and nothing else, until it receives another command. */
     private Line hold(String node) {
         child(node).tell("hold " + SEAT);
         return child(node).answer(Kind.GRANTED);
     }
 
     /**
-     * Stops the leader while it holds a seat, and checks that its late write is fenced off.
+     * Pauses the leader while it holds a seat, and verifies that its late write is fenced off.
      *
-     * @param meanwhile takes the stopped node, after others have its seat and lead
+     * @param meanwhile called with the node id of the paused instance, after other instances have taken over its seat
+     *     and the leadership
      */
     void pauseLeaderPastItsLeases(Consumer<String> meanwhile) {
         Hold leads = awaitLeader();
@@ -153,13 +158,16 @@ final class Cluster implements AutoCloseable {
         Line write = paused.answer(Kind.REJECTED);
         assertThat(write.token()).isEqualTo(held.token());
         assertThat(write.isHeld()).isFalse();
-        await("its loss is reported", () -> history.hold(SEAT, held.token()).isLost());
-        await("it hears that it leads no more", leads::isLost);
+        await("the loss of the lease is reported", () -> history.hold(SEAT, held.token()).isLost());
+        await("the paused instance learns that it is no longer the leader", leads::isLost);
         paused.tell("release");
         assertThat(paused.answer(Kind.RELEASED).isHeld()).isFalse();
     }
 
-    /** Kills the leader while it holds a seat, waits until others have both, and starts it again. */
+    /**
+     * Kills the leader while it holds a seat, waits until other instances have taken over the seat and the leadership,
+     * and restarts it.
+     */
     void killLeaderAndRestartIt() {
         Hold leads = awaitLeader();
         Line held = hold(leads.run.node);
@@ -171,11 +179,11 @@ final class Cluster implements AutoCloseable {
     }
 
     private void awaitSuccessors(Hold leads, Line held) {
-        await("another one has written to the seat", () -> journal.lastToken(SEAT) > held.token());
-        await("another one leads, and has written", () -> journal.lastToken(Leading.GROUP) > leads.token);
+        await("another instance has written to the seat", () -> journal.lastToken(SEAT) > held.token());
+        await("another instance leads and has written", () -> journal.lastToken(Leading.GROUP) > leads.token);
     }
 
-    /** Whatever was done to them: all run, and nothing is between them. */
+    /** Removes all faults, so that every instance is running and reachable. */
     void heal() {
         wires.heal();
         for (String node : nodes) {
@@ -192,27 +200,27 @@ final class Cluster implements AutoCloseable {
         await(node + " is ready", () -> child(node).isReady());
     }
 
-    /** Waits until something has happened that is expected to. */
+    /** Waits until the condition is true. */
     void await(String what, Callable<Boolean> condition) {
         try {
             Awaitility.await(what)
                     .atMost(PATIENCE.multipliedBy(nodes.size() / NODES.size()))
                     .until(condition);
         } catch (ConditionTimeoutException late) {
-            throw new IllegalStateException("Not so in time: " + what, late);
+            throw new IllegalStateException("Timed out waiting until " + what, late);
         }
     }
 
-    /** Waits until each of these nodes has acquired a lease, written, and heard something from now on. */
+    /** Waits until each given instance has acquired a lease, written, and received a message after this call. */
     void awaitProgress(List<String> nodes) {
         long now = System.nanoTime();
         for (String node : nodes) {
-            await(node + " goes on", () -> history.progress().hasSaid(node, Kind.ACCEPTED, now));
-            await(node + " hears others", () -> history.progress().hasSaid(node, Kind.HEARD, now));
+            await(node + " makes progress", () -> history.progress().hasSaid(node, Kind.ACCEPTED, now));
+            await(node + " receives messages from other instances", () -> history.progress().hasSaid(node, Kind.HEARD, now));
         }
     }
 
-    /** Waits until all nodes see all others. */
+    /** Waits until every instance sees all the others. */
     void awaitLinks() {
         for (String node : nodes) {
             await(node + " has its links", () -> {
@@ -224,7 +232,7 @@ final class Cluster implements AutoCloseable {
         }
     }
 
-    /** Waits until both ends of each pair of copies report a link of this way. */
+    /** Waits until both ends of each pair of instances report a link of the given type. */
     void awaitLinks(Way way) {
         for (String node : nodes) {
             String expected = nodes.stream()
@@ -239,17 +247,17 @@ final class Cluster implements AutoCloseable {
         }
     }
 
-    /** How a node sees the others, such as {@code box-b=UP box-c=GONE}. */
+    /** Returns an instance's view of the others, such as {@code box-b=UP box-c=GONE}. */
     String links(String node) {
         child(node).tell("links");
         return child(node).answer(Kind.LINKS).words();
     }
 
-    /** Waits until somebody leads, and returns who. */
+    /** Waits until there is a leader, and returns its lease. */
     Hold awaitLeader() {
         long now = System.nanoTime();
         await(
-                "somebody leads",
+                "an instance leads",
                 () -> history.newest(Leading.GROUP)
                         .filter(hold -> hold.heldAfter(now))
                         .isPresent());
@@ -297,7 +305,7 @@ final class Cluster implements AutoCloseable {
             int port = node.equals(run.node) ? ports.get(node) : wires.port(run.node, node);
             arguments.add("--coordination.peers.members." + node + "=ws://127.0.0.1:" + port);
         }
-        // One of them has a memory, the others rely on their clocks
+        // One instance has persistent state, and the others rely on their clocks
         if (run.node.equals(NODES.get(0))) {
             arguments.add("--coordination.peers.data-directory=" + directory.resolve(run.node + "-data"));
         }

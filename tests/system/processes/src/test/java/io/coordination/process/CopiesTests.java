@@ -8,10 +8,10 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Processes without a list of members, under load. {@code -Dcopies=10} starts more of them. */
+/** Tests instances without a member list under load. {@code -Dcopies=10} starts more instances. */
 @EnabledOnOs(OS.LINUX)
 class CopiesTests {
-    /** {@code IdenticalCopiesTests} links copies through each store, without faults. */
+    /** {@code IdenticalInstancesTests} covers linking instances through each store, without faults. */
     @ParameterizedTest
     @CsvSource({"POSTGRESQL,true", "REDIS,false"})
     void copiesGoOnThroughAPauseAKillAndARestart(Store store, boolean direct) {

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 
-/** What becomes of locks when nothing gets through to the database, or it restarts, and afterwards. */
+/** Tests locks during and after a database outage or restart. */
 class CutDatabaseTests {
 
     private static final LockOptions OPTIONS =

@@ -34,7 +34,7 @@ import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.TransactionException;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** The link to the database breaks while durable messages are published: also in the middle of a commit. */
+/** Tests a database connection that breaks while durable messages are published, possibly in the middle of a commit. */
 class CutOutboxTests {
 
     private static final int ENOUGH = 200;
@@ -69,7 +69,7 @@ class CutOutboxTests {
             try (CrossInstanceSynchronizer next = instance(2, pool, direct, locks)) {
                 List<Integer> sold = jdbc.queryForList("select number from sold order by number", Integer.class);
                 assertThat(sold).hasSizeGreaterThanOrEqualTo(2 * ENOUGH);
-                Awaitility.await(next + " sends what is left")
+                Awaitility.await(next + " sends the remaining messages")
                         .atMost(Duration.ofSeconds(60))
                         .until(() -> jdbc.queryForList("select id from coordination_outbox")
                                 .isEmpty());
@@ -78,7 +78,7 @@ class CutOutboxTests {
         }
     }
 
-    /** Until so many transactions were committed, and so many have failed. */
+    /** Sells until the given numbers of transactions have committed and failed. */
     private void sell(CrossInstanceSynchronizer messages, DataSource pool, int committed, int failed) {
         TransactionTemplate transaction = new TransactionTemplate(new JdbcTransactionManager(pool));
         JdbcTemplate jdbc = new JdbcTemplate(pool);

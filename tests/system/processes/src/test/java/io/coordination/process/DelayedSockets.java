@@ -9,7 +9,10 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import javax.net.SocketFactory;
 
-/** Delays each request to PostgreSQL, as a network does. The driver creates it by its name, and connects the sockets itself. */
+/**
+ * Delays each request to PostgreSQL to simulate network latency. The driver instantiates this factory by class name and
+ * connects the sockets itself.
+ */
 public final class DelayedSockets extends SocketFactory {
 
     static final Duration DELAY = Duration.ofMillis(2);

@@ -17,12 +17,12 @@ class DurableSalesTests {
 
     private static final String FAULTS_PROPERTY = "tickets.faults";
 
-    /** By default, one of each kind but the long pause, with which the test begins. */
+    /** The default injects one fault of each kind except the long pause, with which the test begins. */
     private static final int FAULTS = Integer.getInteger(FAULTS_PROPERTY, 5);
 
     private static final long SEED = Long.getLong("tickets.seed", 1);
 
-    /** A failed test keeps its database, as the tables show the cause. */
+    /** The database of a failed test is kept, because its tables show the cause. */
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path data;
 
@@ -32,7 +32,7 @@ class DurableSalesTests {
             shop.open(SEED);
             // A short run needs one takeover that does not depend on the seed
             shop.begin(ServerFault.LONG_PAUSE, shop.servers.get(0));
-            await("another process undoes a sale of the paused one", () -> shop.records.undoneDuringPause() > 0);
+            await("another process undoes a sale of the paused process", () -> shop.records.undoneDuringPause() > 0);
             shop.end(ServerFault.LONG_PAUSE, shop.servers.get(0));
 
             new RandomFaults(shop, SEED).inject(FAULTS);
@@ -46,7 +46,7 @@ class DurableSalesTests {
         }
     }
 
-    /** One fault is enough, as the first is a kill. */
+    /** One fault is enough, because the first fault is a kill. */
     @Test
     void withoutDurableSomeChargesHaveNeitherTicketNorRefund() throws Exception {
         try (TicketShop shop = new TicketShop("sales-in-memory", TicketSales.class, data)) {

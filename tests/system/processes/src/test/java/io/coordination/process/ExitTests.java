@@ -43,7 +43,10 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 
-/** A process calls {@code System.exit} in the middle of its work. Its shutdown would wait ten minutes for work that goes on. */
+/**
+ * Tests a process that calls {@code System.exit} in the middle of its work. A shutdown that waited for that work would
+ * take ten minutes.
+ */
 class ExitTests {
 
     private static final int STATUS = 3;

@@ -15,7 +15,10 @@ class ExportTests {
 
     private static final int EXPORTS_AS_PROGRESS = 30;
 
-    /** For each committed transaction, how many were past the guard when it began. */
+    /**
+     * Queries the maximum number of transactions that had passed the guard and were still open when a committed
+     * transaction began.
+     */
     private static final String OVERLAPS =
             "select coalesce(max((select count(*) from export other where other.began <= one.began and one.began < other.ended)), 0) from export one";
 

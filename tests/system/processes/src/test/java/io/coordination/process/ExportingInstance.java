@@ -22,9 +22,10 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * An application in a process of its own whose threads export under the permits of one lock. It ends with the process that has started it.
+ * An application, run as a separate process, whose threads export under the permits of one lock. It exits when its
+ * parent process does.
  *
- * <p>A line on its input makes it take a permit, and the next line makes it export under that permit.
+ * <p>A line on its standard input makes it acquire a permit, and the next line makes it export under that permit.
  */
 @Configuration(proxyBeanMethods = false)
 @EnableAutoConfiguration
@@ -48,7 +49,7 @@ class ExportingInstance {
         Resource lock = Resource.named("exports");
         BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         while (input.readLine() != null) {
-            // Without a frame nothing checks the lease before the commit, except the guard
+            // Without a lease frame, only the guard checks the lease before the commit
             try (Lease permit = locks.acquire(lock, locks.optionsFor(lock).withPermits(PERMITS))) {
                 jdbc.update(
                         "insert into paused values (?, ?)",

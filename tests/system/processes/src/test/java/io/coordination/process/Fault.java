@@ -3,7 +3,7 @@ package io.coordination.process;
 import java.util.List;
 import java.util.Random;
 
-/** Something that goes wrong for a while. */
+/** A temporary fault that can be injected into a cluster. */
 enum Fault {
     KILL {
         @Override
@@ -38,7 +38,7 @@ enum Fault {
             cluster.child(node).goOn();
         }
     },
-    /** What was lost with its process while it was stopped is not reported. */
+    /** Leases that the process lost while it was paused are never reported, because it is killed before it resumes. */
     STOP_AND_KILL {
         @Override
         void begin(Cluster cluster, String node, Random random) {
@@ -62,7 +62,7 @@ enum Fault {
             cluster.wires().heal();
         }
     },
-    /** One way only. */
+    /** Drops the traffic in one direction only. */
     DEAF {
         @Override
         void begin(Cluster cluster, String node, Random random) {
@@ -88,7 +88,7 @@ enum Fault {
 
     abstract void begin(Cluster cluster, String node, Random random);
 
-    /** Afterwards the node runs, and can be reached, or is about to. */
+    /** Ends the fault. Afterwards the instance is running and reachable, or soon will be. */
     abstract void end(Cluster cluster, String node);
 
     private static String another(String node, Random random) {

@@ -4,16 +4,19 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Whether each node of a cluster handles each message once, with its {@link InboxListener}. For one thread. */
+/**
+ * Verifies that each instance of a cluster handles each message exactly once with its {@link InboxListener}. Not
+ * thread-safe.
+ */
 final class HandledMessages {
 
     private final Cluster cluster;
     private final History history;
 
-    /** Messages of which nothing more is expected; at first those that were published before all instances took part. */
+    /** Messages that need no further checks; initially those published before all instances had joined. */
     private Set<String> settled;
 
-    /** From now on. */
+    /** Tracks the messages that are published from now on. */
     HandledMessages(Cluster cluster) {
         this.cluster = cluster;
         this.history = cluster.history();
@@ -22,8 +25,9 @@ final class HandledMessages {
     }
 
     /**
-     * Also a listed node that was away, but back within the patience of the others. Copies do not wait for one that has left. What is
-     * wrong becomes part of the history.
+     * Checks all instances and adds any violation to the history. A listed instance must also handle the messages from
+     * a time when it was down, if it returned before the others stopped waiting for it. Discovered instances do not
+     * wait for an instance that has left.
      */
     void check() {
         cluster.check();
@@ -33,13 +37,13 @@ final class HandledMessages {
             missing.removeAll(settled);
             try {
                 cluster.await(node + " has handled all messages", () -> {
-                    // A process tells of a message before it knows whether that is refused
+                    // A process reports a message before it knows whether publishing is refused
                     missing.retainAll(history.published());
                     missing.removeAll(new HashSet<>(cluster.journal().handled(node)));
                     return missing.isEmpty();
                 });
             } catch (IllegalStateException late) {
-                history.violated(node + " was not given " + missing.size() + " messages: " + missing);
+                history.violated(node + " did not receive " + missing.size() + " messages: " + missing);
             }
             Set<String> once = new HashSet<>();
             cluster.journal().handled(node).stream()

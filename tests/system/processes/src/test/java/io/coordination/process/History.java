@@ -18,8 +18,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What all instances have said, and what is wrong with it. Between two checks it remembers everything; beyond, what can still
- * matter. Safe for any thread.
+ * The events that all instances have reported, and the violations found in them. All events are kept between two
+ * checks; after a check, only those that can still matter. Thread-safe.
  */
 final class History {
 
@@ -50,7 +50,7 @@ final class History {
         if (line.kind() == Kind.SAID || line.kind() == Kind.UNSAID || line.kind() == Kind.HEARD) {
             talk.add(run, line);
         } else if (line.kind() == Kind.CHANGED && !stateVersions.add(line.words())) {
-            violations.add("Shared state: " + run + " made version " + line.words() + ", which was made before.");
+            violations.add("Shared state: " + run + " wrote version " + line.words() + ", which already existed.");
         } else if (line.kind() == Kind.BROKEN) {
             violations.add(run + " is broken: " + line.words());
         } else if (line.kind() == Kind.GRANTED) {
@@ -70,7 +70,7 @@ final class History {
         Hold hold = new Hold(run, line);
         Hold twin = seats.computeIfAbsent(line.seat(), seat -> new TreeMap<>()).putIfAbsent(line.token(), hold);
         if (twin != null) {
-            violations.add("Seat " + line.seat() + ": one token twice: " + twin + "; and " + hold);
+            violations.add("Seat " + line.seat() + ": duplicate token: " + twin + "; and " + hold);
         }
         Run before = lastHolders.put(line.seat(), run);
         if (before != null && before != run) {
@@ -84,16 +84,16 @@ final class History {
         }
         Hold hold = hold(line.seat(), line.token());
         if (hold == null || hold.run != run) {
-            // A loss may be reported when everything else has been said
+            // A loss may be reported after all other events of the lease
             if (line.kind() != Kind.LOST) {
-                violations.add(run + " speaks of a lease that it was not granted: " + line);
+                violations.add(run + " reported a lease that it was not granted: " + line);
             }
         } else if (hold.heard(line)) {
-            violations.add("Seat " + line.seat() + ": refused by the guard, and held all the same: " + hold);
+            violations.add("Seat " + line.seat() + ": refused by the guard while still held: " + hold);
         }
     }
 
-    /** Looks for what is wrong with what was said since the last time, together with what can still matter of before. */
+    /** Checks the events reported since the last check, together with the earlier events that can still matter. */
     void check(Journal journal) {
         long now = System.nanoTime();
         journal.check(this, accepted());
@@ -149,7 +149,9 @@ final class History {
         }
     }
 
-    /** All but the latest, and what may overlap with something of which not all is known yet. */
+    /**
+     * Discards all leases except the latest and those that may overlap with a lease whose events are still incomplete.
+     */
     private static void forget(TreeMap<Long, Hold> holds, long journalChecked) {
         long oldestOpen = Long.MAX_VALUE;
         for (Hold hold : holds.values()) {
@@ -164,14 +166,14 @@ final class History {
                         hold.token != last && hold.wasOver(journalChecked) && hold.granted < from && hold.end() < from);
     }
 
-    // ---- what was said
+    // ---- queries
 
     synchronized @Nullable Hold hold(String seat, long token) {
         TreeMap<Long, Hold> holds = seats.get(seat);
         return holds == null ? null : holds.get(token);
     }
 
-    /** The lease of a seat with the highest token. */
+    /** Returns the seat's lease with the highest token. */
     synchronized Optional<Hold> newest(String seat) {
         TreeMap<Long, Hold> holds = seats.getOrDefault(seat, new TreeMap<>());
         return Optional.ofNullable(holds.lastEntry()).map(Map.Entry::getValue);
@@ -181,32 +183,32 @@ final class History {
         return progress;
     }
 
-    /** The messages that all instances should hear. */
+    /** Returns the messages that all instances should receive. */
     synchronized Set<String> published() {
         return talk.published();
     }
 
-    /** As {@link TalkHistory#published(long, long)}. */
+    /** See {@link TalkHistory#published(long, long)}. */
     synchronized Set<String> published(long from, long until) {
         return talk.published(from, until);
     }
 
-    /** As {@link TalkHistory#missed}. */
+    /** See {@link TalkHistory#missed}. */
     synchronized Set<String> missed(Run run, long from, long until) {
         return talk.missed(run, from, until);
     }
 
-    /** The last lease that a node asked for in vain, if it began to ask after that time. */
+    /** Returns the last refused request of an instance, if that request started after the given time. */
     synchronized Optional<Line> refusal(String node, long since) {
         return Optional.ofNullable(refusals.get(node)).filter(line -> line.began() > since);
     }
 
-    /** When a node last found that it held anything. */
+    /** Returns the last time at which an instance observed that it held a lease. */
     synchronized long lastHeld(String node) {
         return latestHeld.getOrDefault(node, Long.MIN_VALUE);
     }
 
-    /** How many leases it remembers. */
+    /** Returns the number of retained leases. */
     synchronized int size() {
         return seats.values().stream().mapToInt(TreeMap::size).sum();
     }
@@ -224,11 +226,6 @@ final class History {
     }
 
     synchronized String summary() {
-        return count(Kind.GRANTED) + " grants, " + handOvers + " to another process than the one before; "
-                + count(Kind.ACCEPTED) + " writes accepted, " + count(Kind.REJECTED) + " rejected, "
-                + count(Kind.FAILED) + " failed; " + leaders + " leaders, at most "
-                + TimeUnit.NANOSECONDS.toMillis(longestWithoutLeader) + " ms after one another; " + count(Kind.LOST)
-                + " leases lost, " + count(Kind.REFUSED)
-                + " acquisitions refused; " + count(Kind.SAID) + " messages, " + count(Kind.HEARD) + " times heard";
+        return count(Kind.GRANTED) + " grants, " + handOvers + " of them to a different process; " + count(Kind.ACCEPTED) + " writes accepted, " + count(Kind.REJECTED) + " rejected, " + count(Kind.FAILED) + " failed; " + leaders + " leaders, at most " + TimeUnit.NANOSECONDS.toMillis(longestWithoutLeader) + " ms apart; " + count(Kind.LOST) + " leases lost, " + count(Kind.REFUSED) + " acquisitions refused; " + count(Kind.SAID) + " messages, " + count(Kind.HEARD) + " deliveries";
     }
 }

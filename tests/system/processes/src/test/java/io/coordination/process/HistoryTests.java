@@ -6,7 +6,7 @@ import io.coordination.process.Line.Kind;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** What is wrong is found. */
+/** Verifies that the history detects violations. */
 class HistoryTests {
 
     private static final String SEAT = "0";
@@ -86,7 +86,7 @@ class HistoryTests {
     void aTokenThatIsGrantedTwiceIsFound() {
         granted(a, 1, 0, 10, 1_000);
         granted(b, 1, 2_000, 2_010, 3_000);
-        assertFound("one token twice");
+        assertFound("duplicate token");
     }
 
     @Test
@@ -104,7 +104,7 @@ class HistoryTests {
 
         history.heard(b, Line.of(Kind.CHANGED, "7"));
 
-        assertFound("made version 7");
+        assertFound("wrote version 7");
     }
 
     @Test

@@ -5,12 +5,12 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One lease, as its holder told of it. From the grant to {@link #end} it was held by the holder's own judgement, or would have
- * been had it been asked: a process that is stopped does not judge, but its lease is its own until the deadline it knew.
+ * A lease as reported by its holder. From the grant until {@link #end}, the holder considered the lease held, or would
+ * have if it had checked: a paused process does not check, but owns its lease until the last deadline that it knew.
  */
 final class Hold {
 
-    /** Writes of a process that was killed may be committed a little later. */
+    /** The writes of a killed process may still commit shortly after the kill. */
     private static final long SETTLED = Duration.ofSeconds(2).toNanos();
 
     final Run run;
@@ -35,7 +35,10 @@ final class Hold {
         this.deadline = granted.until();
     }
 
-    /** Says whether the guard has refused what was held before and after. */
+    /**
+     * Records an event of this lease. Returns whether the guard rejected a write although the lease was held before and
+     * after it.
+     */
     boolean heard(Line line) {
         if (line.isHeld() && line.kind() != Line.Kind.RELEASED) {
             lastHeld = Math.max(lastHeld, line.at());
@@ -54,12 +57,12 @@ final class Hold {
         return heldAtGrant;
     }
 
-    /** Whether its holder has found that it held it after that time. */
+    /** Whether the holder observed the lease as held after the given time. */
     boolean heldAfter(long time) {
         return lastHeld > time;
     }
 
-    /** When its holder found for the last time that it held it. */
+    /** Returns the last time at which the holder observed the lease as held. */
     long lastHeld() {
         return lastHeld;
     }
@@ -68,7 +71,7 @@ final class Hold {
         return lost != null;
     }
 
-    /** Whether from that time on nothing was done under it any more, and nothing more will be said of it. */
+    /** Whether no work was done under the lease after the given time, and no more events will be reported for it. */
     boolean wasOver(long time) {
         Long ended = run.endedAt();
         if (ended != null) {
@@ -77,7 +80,7 @@ final class Hold {
         return released != null && released.at() < time && (released.isHeld() || lost != null);
     }
 
-    /** The last moment at which it surely was its own, by what is known by now. */
+    /** Returns the last time at which the holder certainly owned the lease, according to the events so far. */
     long end() {
         Long killed = run.endedAt();
         if (letGo) {
@@ -89,7 +92,9 @@ final class Hold {
         return lost == null && killed != null ? Math.max(lastHeld, Math.min(deadline, killed)) : lastHeld;
     }
 
-    /** The release of a lease that was held to its end; null if it was lost, or never released. */
+    /**
+     * Returns the release event of a lease that was held until its release, or null if it was lost or never released.
+     */
     @Nullable
     Line released() {
         return released != null && released.isHeld() ? released : null;
@@ -97,8 +102,6 @@ final class Hold {
 
     @Override
     public String toString() {
-        return "token " + token + " of " + run + ", asked " + asked + ", granted " + granted + ", last held " + lastHeld
-                + ", deadline " + deadline + (lost == null ? "" : ", lost " + lost)
-                + (released == null ? "" : ", released " + released.began());
+        return "token " + token + " of " + run + ", requested " + asked + ", granted " + granted + ", last held " + lastHeld + ", deadline " + deadline + (lost == null ? "" : ", lost " + lost) + (released == null ? "" : ", released " + released.began());
     }
 }

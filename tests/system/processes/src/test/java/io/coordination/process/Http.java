@@ -15,7 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executors;
 
-/** Calls between the processes of a test. A request is a list of words, and its answer is a text. */
+/** HTTP calls between the processes of a test. A request is a list of words, and the response is a string. */
 final class Http {
 
     private static final String HOST = "127.0.0.1";
@@ -39,7 +39,11 @@ final class Http {
         server.start();
     }
 
-    /** @throws UncheckedIOException if the call fails at either end, or is not answered in time */
+    /**
+     * Sends a request and returns the response.
+     *
+     * @throws UncheckedIOException if the call fails at either end or times out
+     */
     static String call(int port, Duration timeout, String... words) throws InterruptedException {
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + HOST + ":" + port + "/"))
                 .timeout(timeout)

@@ -17,14 +17,14 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** An application of its own process, with load on its locks. It ends with whoever started it. */
+/** An application, run as a separate process, that puts load on its locks. It exits when its parent process does. */
 @Configuration(proxyBeanMethods = false)
 @EnableAutoConfiguration
 class Instance {
 
     public static void main(String[] arguments) throws IOException {
         Voice voice = new Voice(System.out);
-        // What is logged must not come between what is said
+        // Log output must not be interleaved with the events reported on standard output
         System.setOut(System.err);
         SpringApplication application = new SpringApplication(Instance.class);
         application.setWebApplicationType(WebApplicationType.NONE);

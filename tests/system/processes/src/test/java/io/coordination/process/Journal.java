@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/** The database to which all instances write, and what it has accepted. */
+/** The database that all instances write to, with queries for the writes that it has accepted. */
 final class Journal implements AutoCloseable {
 
     private record Entry(long id, long token, String writer) {}
@@ -21,7 +21,11 @@ final class Journal implements AutoCloseable {
     private final JdbcTemplate jdbc;
     private final Map<String, Entry> last = new HashMap<>();
 
-    /** @param server what ends the database */
+    /**
+     * Creates the tables.
+     *
+     * @param server closed to stop the database
+     */
     Journal(String url, AutoCloseable server) {
         this.url = url;
         this.server = server;
@@ -37,20 +41,21 @@ final class Journal implements AutoCloseable {
         return url;
     }
 
-    /** The messages that a node has handled with its inbox. */
+    /** Returns the messages that an instance has handled with its inbox. */
     List<String> handled(String node) {
         return jdbc.queryForList("select word from handled where node = ?", String.class, node);
     }
 
-    /** The largest token with which a seat was written; 0 if it was not. */
+    /** Returns the highest token with which a seat was written, or 0 if it was never written. */
     long lastToken(String seat) {
         return jdbc.queryForObject("select coalesce(max(token), 0) from entry where seat = ?", Long.class, seat);
     }
 
     /**
-     * Looks at what was committed since the last time: tokens in the order of the commits, and each by whom it was granted to.
+     * Checks the entries committed since the last check: tokens must follow commit order, and each must be used by the
+     * process that it was granted to.
      *
-     * @param accepted how many writes each process was told to be committed
+     * @param accepted the number of commits that were confirmed to each process
      */
     void check(History history, Map<String, Long> accepted) {
         List<String> seats = new ArrayList<>(List.of(Leading.GROUP));
@@ -70,7 +75,7 @@ final class Journal implements AutoCloseable {
                 }
                 Hold hold = awaitHold(history, seat, entry.token());
                 if (hold == null || !hold.run.toString().equals(entry.writer())) {
-                    history.violated("Seat " + seat + ": " + entry + " was written with a token of " + hold);
+                    history.violated("Seat " + seat + ": " + entry + " was written with a token that belongs to " + hold);
                     return;
                 }
                 before = entry;
@@ -84,12 +89,12 @@ final class Journal implements AutoCloseable {
         accepted.forEach((writer, count) -> {
             if (found.getOrDefault(writer, 0L) < count) {
                 history.violated(
-                        writer + " was told of " + count + " commits, but " + found.get(writer) + " are there.");
+                        writer + " had " + count + " commits confirmed, but the database contains " + found.get(writer) + ".");
             }
         });
     }
 
-    /** It was granted before it was written, but what was said of it may still be under way. */
+    /** Waits for the report of a grant. The grant precedes the write, but its report may still be in flight. */
     private static @Nullable Hold awaitHold(History history, String seat, long token) {
         try {
             Awaitility.await()
@@ -107,7 +112,7 @@ final class Journal implements AutoCloseable {
         try {
             server.close();
         } catch (Exception e) {
-            throw new IllegalStateException("The database does not end.", e);
+            throw new IllegalStateException("Failed to stop the database.", e);
         }
     }
 }

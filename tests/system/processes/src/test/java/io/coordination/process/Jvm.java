@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The command for an application in a process of its own, which is small and starts quickly. */
+/** Builds the command that runs an application in a separate JVM, tuned for low memory use and fast startup. */
 final class Jvm {
 
     private Jvm() {}
@@ -24,10 +24,10 @@ final class Jvm {
         return builder;
     }
 
-    /** Starts it with the class path of the tests. */
+    /** Starts the application with the test class path. */
     static Process start(Class<?> main, List<String> arguments, Path log) throws IOException {
         ProcessBuilder builder = of(main, System.getProperty("java.class.path"), arguments);
-        // Unverified bytecode saves a quarter of the start
+        // Skipping bytecode verification saves a quarter of the startup time
         builder.command().addAll(1, List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"));
         return builder.redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))

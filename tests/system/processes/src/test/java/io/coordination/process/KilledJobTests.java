@@ -18,13 +18,16 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Three processes share two jobs that are due each second. One is killed in a run of both, and a second one is paused in a run. */
+/**
+ * Three processes share two jobs that are due every second. One process is killed while running both jobs, and a second
+ * is paused during a run.
+ */
 @EnabledOnOs(OS.LINUX)
 class KilledJobTests {
 
     private static final long PERIOD_MILLIS = 1_000;
 
-    /** Attempts and work have no unique key, so that a repeated tick shows. */
+    /** Attempts and work have no unique key, so that a repeated tick is visible. */
     private static final String TABLES = """
             create table hold (job text);
             create table attempt (
@@ -45,13 +48,13 @@ class KilledJobTests {
         try (Applications cluster =
                 new Applications("killed-job-" + store.name().toLowerCase(Locale.ROOT))) {
             cluster.jdbc.execute(TABLES);
-            // The first process is alone, so that it gets a run of both jobs
+            // Start the first process alone, so that it runs both jobs
             start(cluster, store, "a");
             awaitTicks(cluster, 1);
             Attempt lost = hold(cluster, PLAIN);
             Attempt killed = hold(cluster, RELIABLE);
             start(cluster, store, "b", "c");
-            await("three processes run", () -> cluster.number("select count(*) from event") == 3);
+            await("three processes are running", () -> cluster.number("select count(*) from event") == 3);
 
             cluster.kill("a");
             start(cluster, store, "d");
@@ -91,7 +94,7 @@ class KilledJobTests {
         }
     }
 
-    /** Waits until each job has done so many ticks that are still in the future. */
+    /** Waits until each job has completed the given number of future ticks. */
     private static void awaitTicks(Applications cluster, int ticks) {
         long now = System.currentTimeMillis();
         for (String job : List.of(PLAIN, RELIABLE)) {
@@ -101,23 +104,23 @@ class KilledJobTests {
         }
     }
 
-    /** Returns the next run of the job, once it waits before its commit. */
+    /** Makes the next run of the job wait before its commit, and returns that run. */
     private static Attempt hold(Applications cluster, String job) {
         cluster.jdbc.update("insert into hold values (?)", job);
-        await("a run of " + job + " waits", () -> cluster.number("select count(*) from hold") == 0);
+        await("a run of " + job + " is waiting", () -> cluster.number("select count(*) from hold") == 0);
         return attempts(cluster, "attempt where held and job = ? order by id desc", job)
                 .get(0);
     }
 
     private static void assertLostOnlyTheInterruptedTick(Applications cluster, Attempt lost) {
         assertThat(attempts(cluster, "attempt where job = ? order by id", PLAIN))
-                .as("runs of the job with the defaults")
+                .as("runs of the job with default settings")
                 .allMatch(attempt -> attempt.number() == 1)
                 .extracting(Attempt::tick)
                 .doesNotHaveDuplicates()
                 .isSorted();
         assertThat(doneTicks(cluster, PLAIN))
-                .as("ticks that the job with the defaults has done")
+                .as("ticks completed by the job with default settings")
                 .doesNotContain(lost.tick(), lost.tick() + PERIOD_MILLIS);
         assertThat(attempts(cluster, "history where job = ? and outcome = 'CRASHED'", PLAIN))
                 .contains(lost);
@@ -126,7 +129,7 @@ class KilledJobTests {
     private static void assertEachTickDoneOnce(Applications cluster, List<Attempt> interrupted) {
         List<Long> ticks = doneTicks(cluster, RELIABLE);
         assertThat(ticks)
-                .as("ticks that the reliable job has done")
+                .as("ticks completed by the reliable job")
                 .isEqualTo(LongStream.iterate(ticks.get(0), tick -> tick + PERIOD_MILLIS)
                         .limit(ticks.size())
                         .boxed()
@@ -152,7 +155,7 @@ class KilledJobTests {
                         select * from done, attempt other
                         where other.job = done.job and other.id <> done.id and other.began between done.began and done.ended
                         """))
-                .as("runs that began during another one")
+                .as("runs that began during another run")
                 .isEmpty();
     }
 
@@ -160,16 +163,16 @@ class KilledJobTests {
         String succeeded = "select job, tick, number, cause, node from history where outcome = 'SUCCEEDED'";
         String done = "select job, tick, number, cause, node from done";
         assertThat(cluster.jdbc.queryForList(succeeded + " except " + done))
-                .as("successes in the history that have committed nothing")
+                .as("successes in the history without a commit")
                 .isEmpty();
         // The next run copies the history, so the last one is missing
         String beforeTheLast = " where id < (select max(id) from attempt where job = done.job)";
         assertThat(cluster.jdbc.queryForList(done + beforeTheLast + " except " + succeeded))
-                .as("committed runs that the history lacks")
+                .as("committed runs missing from the history")
                 .isEmpty();
     }
 
-    /** In the order of the runs. */
+    /** Returns the completed ticks in run order. */
     private static List<Long> doneTicks(Applications cluster, String job) {
         return cluster.jdbc.queryForList("select tick from done where job = ? order by id", Long.class, job);
     }
