@@ -26,7 +26,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** A process that is stopped and killed again and again while it handles messages, and one that goes on publishing. */
+/** One process is repeatedly stopped or killed while it handles messages, and another keeps publishing. */
 @EnabledOnOs(OS.LINUX)
 class KilledListenerTests {
 
@@ -57,7 +57,7 @@ class KilledListenerTests {
                     }
                     int last = published;
                     if (run == KILLS) {
-                        await("all is booked", () -> booked(jdbc).contains(last));
+                        await("all sales are booked", () -> booked(jdbc).contains(last));
                     }
                 } finally {
                     end(listener, run);
@@ -73,7 +73,7 @@ class KilledListenerTests {
         }
     }
 
-    /** The first one is stopped in order, the others are killed. */
+    /** Stops the first process gracefully, and kills the later ones. */
     private static void end(Process listener, int run) throws InterruptedException {
         if (run == 0) {
             listener.destroy();
@@ -83,12 +83,12 @@ class KilledListenerTests {
         listener.waitFor();
     }
 
-    /** Publishes what does not count until one of it is booked by the listener that runs now. */
+    /** Publishes probe messages, which are not counted as sales, until the current listener has booked one. */
     private static void awaitPart(CrossInstanceSynchronizer messages, JdbcTemplate jdbc) {
         int before = count(jdbc);
-        Awaitility.await("it takes part")
+        Awaitility.await("the listener has joined")
                 .atMost(PATIENCE)
-                // The publisher itself takes part a moment after its start
+                // The publisher itself joins only shortly after it has started
                 .ignoreExceptionsInstanceOf(MessageRefusedException.class)
                 .until(() -> {
                     messages.publish("sales", 0);
@@ -130,7 +130,7 @@ class KilledListenerTests {
                 "--coordination.peers.secret=a secret for tests only",
                 "--coordination.peers.address=localhost",
                 "--coordination.peers.grant=" + Cluster.LEASE,
-                // A listener that restarts on a busy machine takes its time
+                // A listener can be slow to restart on a busy machine
                 "--coordination.messages.patience=5m");
     }
 

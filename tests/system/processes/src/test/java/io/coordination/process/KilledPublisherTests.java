@@ -20,7 +20,7 @@ import org.springframework.boot.WebApplicationType;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** A process that is killed again and again while it publishes durable messages, and one that handles them. */
+/** One process is repeatedly killed while it publishes durable messages, and another handles them. */
 @EnabledOnOs(OS.LINUX)
 class KilledPublisherTests {
 
@@ -46,14 +46,14 @@ class KilledPublisherTests {
                     int enough = numbers(jdbc, "sold").size() + BETWEEN;
                     Process seller = seller(database);
                     try {
-                        await("it sells", () -> numbers(jdbc, "sold").size() >= enough);
+                        await("the seller has made enough sales", () -> numbers(jdbc, "sold").size() >= enough);
                     } finally {
                         seller.destroyForcibly().waitFor();
                     }
                 }
 
                 List<Integer> sold = numbers(jdbc, "sold");
-                await("all is booked", () -> numbers(jdbc, "booked").size() >= sold.size());
+                await("all sales are booked", () -> numbers(jdbc, "booked").size() >= sold.size());
                 await(
                         "the outbox is empty",
                         () -> jdbc.queryForList("select id from coordination_outbox")

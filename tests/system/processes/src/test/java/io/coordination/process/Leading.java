@@ -14,7 +14,9 @@ import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.EventListener;
 
-/** What the leader does: it writes with its term, as if the group were a seat that it has for as long as it leads. */
+/**
+ * The leader's workload. It writes with its term, treating the group like a seat that it holds for as long as it leads.
+ */
 class Leading implements LeadershipListener {
 
     static final String GROUP = "work";
@@ -25,7 +27,7 @@ class Leading implements LeadershipListener {
     private final Ledger ledger;
     private final Voice voice;
 
-    /** The lease was granted some time after this. */
+    /** A lower bound on the time at which any lease was granted. */
     private final long born = System.nanoTime();
 
     private final CountDownLatch stopped = new CountDownLatch(1);
@@ -53,7 +55,7 @@ class Leading implements LeadershipListener {
         }
     }
 
-    /** Also told when the lease is given up, after that. */
+    /** Also called after the lease has been released. */
     @Override
     public void changed(String group, @Nullable Leader leader) {
         Turn ended = turn;
@@ -90,7 +92,7 @@ class Leading implements LeadershipListener {
         try {
             coordinator.<Void, RuntimeException>callAsLeader(GROUP, leadership -> {
                 Turn now = turn;
-                // It may not have been told yet
+                // The elected callback may not have run yet
                 if (now != null && now.lease().token().equals(leadership.term())) {
                     now.write();
                     now.look();
@@ -98,7 +100,7 @@ class Leading implements LeadershipListener {
                 return null;
             });
         } catch (NotLeaderException | LeaseLostException notNow) {
-            // Another one does it
+            // Another instance is the leader
         }
     }
 }

@@ -5,7 +5,7 @@ import io.coordination.lock.Lease;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Writes of one run of an instance, guarded by the fence in the transaction of each. */
+/** The writes of one process, each guarded by a fencing check in its transaction. */
 class Ledger {
 
     private final JdbcTemplate jdbc;
@@ -13,7 +13,11 @@ class Ledger {
     private final String writer;
     private final boolean guarded;
 
-    /** @param guarded false to see what happens without a guard */
+    /**
+     * Creates a ledger.
+     *
+     * @param guarded false to show what happens without a guard
+     */
     Ledger(JdbcTemplate jdbc, JdbcFencingGuard guard, String writer, boolean guarded) {
         this.jdbc = jdbc;
         this.guard = guard;
@@ -26,7 +30,7 @@ class Ledger {
         if (guarded) {
             guard.check(lease);
         }
-        // The number of the row is drawn under the guard's lock: it tells the order of the commits
+        // The row id is generated under the guard's lock, so it reflects the commit order
         jdbc.update(
                 "insert into entry (seat, token, writer) values (?, ?, ?)",
                 lease.resource().key(),

@@ -1,56 +1,60 @@
 package io.coordination.process;
 
 /**
- * What an instance says on its standard output: one line, in plain words. Times are of {@link System#nanoTime}, which all
- * processes of a Linux machine share.
+ * One event that an instance reports on its standard output, as a line of plain text. Times come from
+ * {@link System#nanoTime}, which all processes on a Linux machine share.
  *
- * @param seat what it is about; "-" if about no seat
- * @param token of the lease; 0 if there is none
- * @param began when the call began of which this is the outcome
- * @param at when it was so
- * @param until the end of the lease, as its holder knew it at {@code at}; equal to {@code at} if it did not count as held then
- * @param words for people, or the name under which a test asked for it
+ * @param seat the seat concerned, or "-" if there is none
+ * @param token the token of the lease, or 0 if there is none
+ * @param began the start time of the call whose outcome this is
+ * @param at the time of the event
+ * @param until the end of the lease as its holder knew it at {@code at}; equal to {@code at} if the lease did not count
+ *     as held then
+ * @param words a human-readable text, or the name under which a test requested the event
  */
 record Line(Kind kind, String seat, long token, long began, long at, long until, String words) {
 
     enum Kind {
-        /** It may serve: its vote counts. */
+        /** The instance is ready, because its vote counts. */
         READY,
         /** A lease was acquired. */
         GRANTED,
-        /** It looked at its lease. */
+        /** The holder checked its lease. */
         HELD,
         /** A write was committed. */
         ACCEPTED,
-        /** The guard refused a write. */
+        /** The guard rejected a write. */
         REJECTED,
-        /** A write failed otherwise; it may have been committed. */
+        /** A write failed for another reason; it may have been committed. */
         FAILED,
         /** The lease was reported lost. */
         LOST,
-        /** It is about to release. */
+        /** The holder is about to release the lease. */
         RELEASING,
-        /** It is done with the lease; {@code until} is after {@code at} if it was released before it was lost. */
+        /**
+         * The holder has finished with the lease. {@code until} is after {@code at} if the lease was released before it
+         * was lost.
+         */
         RELEASED,
         /** A lease was not acquired. */
         REFUSED,
-        /** How it sees the other nodes. */
+        /** The instance's view of the other instances. */
         LINKS,
-        /** It is about to say something to all instances. */
+        /** The instance is about to publish a message to all instances. */
         SAID,
-        /** That was refused, and nobody hears it. */
+        /** That message was refused, and no instance receives it. */
         UNSAID,
-        /** It was given what an instance has said. */
+        /** The instance has received a message. */
         HEARD,
-        /** It has changed the shared state; the words are the new version. */
+        /** The instance has changed the shared state. The detail is the new version. */
         CHANGED,
-        /** Something that must not happen. */
+        /** An unexpected failure. */
         BROKEN
     }
 
     static final String NO_SEAT = "-";
 
-    /** A process that is killed may have written half a line. */
+    /** Marks a complete line, because a killed process may have written only part of one. */
     private static final String END = " .";
 
     private static final int FIELDS = 7;

@@ -8,7 +8,10 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** An application of its own process that writes down which sales it is told of, each exactly once. It ends with whoever started it. */
+/**
+ * An application in its own process that records each sale that it receives exactly once. It exits when its parent
+ * process does.
+ */
 @Configuration(proxyBeanMethods = false)
 @EnableAutoConfiguration
 class ListeningInstance {

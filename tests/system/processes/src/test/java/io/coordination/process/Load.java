@@ -17,13 +17,16 @@ import org.springframework.boot.availability.ReadinessState;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.SmartLifecycle;
 
-/** Threads that take leases on seats, write under them, and give them back, from when the instance is ready until it stops. */
+/**
+ * Threads that acquire leases on seats, write under them, and release them, from the time the instance is ready until
+ * it stops.
+ */
 class Load implements SmartLifecycle, ApplicationListener<AvailabilityChangeEvent<ReadinessState>> {
 
     static final String NAME = "seat";
     static final int SEATS = 4;
 
-    /** The first comes by the annotation, the last takes its time. */
+    /** The first worker locks through the annotation, and the last one holds its leases for longer. */
     private static final int WORKERS = 3;
 
     private static final int LONG_ONE_IN = 10;
@@ -82,7 +85,7 @@ class Load implements SmartLifecycle, ApplicationListener<AvailabilityChangeEven
         }
     }
 
-    /** Long enough for a fault to meet it, and sometimes for renewals. */
+    /** Long enough to overlap with a fault, and sometimes long enough to need renewals. */
     private static int slowHold(Random random) {
         return random.nextInt(LONG_ONE_IN) == 0 ? 1_000 + random.nextInt(1_000) : 50 + random.nextInt(400);
     }
@@ -105,7 +108,7 @@ class Load implements SmartLifecycle, ApplicationListener<AvailabilityChangeEven
                 began[0] = turn.ending();
             });
         } catch (LeaseLostException lost) {
-            // Said by the listener of the turn
+            // Already reported by the loss listener
         } finally {
             Turn turn = made.get();
             if (turn != null) {
@@ -122,12 +125,12 @@ class Load implements SmartLifecycle, ApplicationListener<AvailabilityChangeEven
         turn.look();
     }
 
-    /** Returns early, and true, when the instance stops. */
+    /** Returns true, without waiting for the full time, if the instance stops. */
     private boolean pause(int millis) {
         try {
             return stopped.await(millis, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
-            throw new IllegalStateException("Nobody interrupts workers.", e);
+            throw new IllegalStateException("Workers must not be interrupted.", e);
         }
     }
 

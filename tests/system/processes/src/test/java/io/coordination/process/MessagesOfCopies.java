@@ -5,8 +5,9 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Checks that a process of a copy gets every message that is published from the end of its start until it is told to stop, in both of its listeners.
- * {@link TalkHistory} finds repetitions and a wrong order. Each loss becomes part of the history. For one thread.
+ * Checks that both listeners of a discovered instance receive every message that is published between the end of its
+ * startup and the request to stop. {@link TalkHistory} detects duplicates and ordering violations. Each loss is
+ * recorded in the history. Not thread-safe.
  */
 final class MessagesOfCopies {
 
@@ -20,13 +21,13 @@ final class MessagesOfCopies {
         this.history = cluster.history();
     }
 
-    /** Waits until the process of a node has got all messages that were published so far. */
+    /** Waits until the process of an instance has received all messages published so far. */
     void awaitAll(String node) {
         Child child = cluster.child(node);
         long now = System.nanoTime();
         for (String publisher : cluster.nodes) {
             // A later line shows that the lines about earlier messages have been read
-            cluster.await(publisher + " hears others", () -> history.progress().hasSaid(publisher, Kind.HEARD, now));
+            cluster.await(publisher + " receives messages from other instances", () -> history.progress().hasSaid(publisher, Kind.HEARD, now));
         }
         try {
             cluster.await(node + " has all messages", () -> missed(child, now).isEmpty());
@@ -35,7 +36,7 @@ final class MessagesOfCopies {
         }
     }
 
-    /** A process need not get the messages that are published while it stops, but it must not skip one. */
+    /** A process need not receive the messages that are published while it stops, but it must not skip any. */
     void checkStopped(Child child) {
         report(child, history.missed(child.run(), child.readyAt(), child.readyAt()));
     }

@@ -24,7 +24,10 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** A process without listeners that publishes orders while the table {@code shop} says open. Some are rolled back. */
+/**
+ * A process without listeners that publishes orders while the table {@code shop} is marked as open. Some orders are
+ * rolled back.
+ */
 @Configuration(proxyBeanMethods = false)
 @EnableAutoConfiguration
 class OrderingInstance {
@@ -75,7 +78,7 @@ class OrderingInstance {
         return application.run(arguments);
     }
 
-    /** Reads the input, and halts when the test's process has ended. */
+    /** Runs the action for each line of standard input, and halts when the test process has ended. */
     static void forEachLine(Runnable action) throws IOException {
         BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         while (input.readLine() != null) {

@@ -17,8 +17,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * What whoever started the instance tells it on its standard input: {@code hold SEAT} acquires a lease and keeps it through
- * {@code write} until {@code release}; {@code links} asks how it sees the others, and {@code ways} by which {@link Way} each is linked.
+ * Handles the commands that the parent process sends to the instance's standard input. {@code hold SEAT} acquires a
+ * lease and keeps it, through any {@code write} commands, until {@code release}. {@code links} reports the state of the
+ * other instances, and {@code ways} reports the {@link Way} by which each is linked.
  */
 final class Orders {
 
@@ -39,7 +40,7 @@ final class Orders {
         this.voice = voice;
     }
 
-    /** Returns when whoever gives orders has gone. */
+    /** Returns when the parent process has closed the input. */
     void obey(InputStream in) throws IOException {
         BufferedReader orders = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8));
         for (String order = orders.readLine(); order != null; order = orders.readLine()) {
@@ -49,7 +50,7 @@ final class Orders {
                 case "write", "release" -> forHolder.add(words[0]);
                 case "links" -> voice.say(Kind.LINKS, links());
                 case "ways" -> voice.say(Kind.LINKS, ways());
-                default -> voice.say(Kind.BROKEN, "There is no order " + order);
+                default -> voice.say(Kind.BROKEN, "Unknown command: " + order);
             }
         }
     }
@@ -60,7 +61,7 @@ final class Orders {
                 .collect(Collectors.joining(" "));
     }
 
-    /** Release 0.1 cannot answer this. */
+    /** Not supported by release 0.1. */
     private String ways() {
         return channel.members().stream()
                 .filter(member -> member.linked() != null)
@@ -87,7 +88,7 @@ final class Orders {
             }
             turn.release();
         } catch (LockNotAcquiredException | InterruptedException e) {
-            voice.say(Kind.BROKEN, "The order to hold " + seat + " cannot be obeyed: " + e);
+            voice.say(Kind.BROKEN, "The command to hold " + seat + " has failed: " + e);
         }
     }
 }

@@ -8,8 +8,8 @@ import org.springframework.core.env.SimpleCommandLinePropertySource;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * A payment service in a process of its own. It keys charges by the caller's attempt id. It remembers the refund of an unknown
- * charge, and refuses that charge if it arrives later. Its connections to the database have no faults.
+ * A payment service in its own process. It identifies charges by the caller's attempt id. It remembers the refund of an
+ * unknown charge, and rejects that charge if it arrives later. Its database connections are not subject to faults.
  */
 final class PaymentService {
 
@@ -49,7 +49,7 @@ final class PaymentService {
         if (words.get(0).equals("refund")) {
             jdbc.update(REFUND, parameters);
         } else if (Boolean.TRUE.equals(jdbc.queryForObject(CHARGE, Boolean.class, parameters))) {
-            throw new IllegalStateException("The charge " + words.get(1) + " is refused: it was refunded before.");
+            throw new IllegalStateException("The charge " + words.get(1) + " is rejected: it has already been refunded.");
         }
         Thread.sleep(ThreadLocalRandom.current().nextInt(LONGEST_ANSWER_MILLIS));
         return "done";

@@ -11,7 +11,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
-/** Three processes under load and faults. Afterwards what they said, the messages that they handled, and what the database accepted must fit together. */
+/**
+ * Runs three processes under load and faults. Afterwards, their reported events, the messages that they handled, and
+ * the writes that the database accepted must be consistent.
+ */
 @EnabledOnOs(OS.LINUX)
 class ProcessTests {
 
@@ -29,7 +32,7 @@ class ProcessTests {
                 "tests",
                 1,
                 "--coordination.jdbc.initialize-schema=always",
-                // A restart on a busy machine takes its time
+                // A restart can be slow on a busy machine
                 "--coordination.messages.patience=5m",
                 "--spring.main.sources=" + InboxListener.class.getName());
         history = cluster.history();
@@ -57,7 +60,7 @@ class ProcessTests {
         cluster.killLeaderAndRestartIt();
     }
 
-    /** The pause lasts until its links are given up, and it still handles all messages of that time. */
+    /** The pause lasts until the process's links time out. It must still handle all messages from that period. */
     @Test
     void theLateWriteOfAPausedProcessIsFencedOff() {
         cluster.pauseLeaderPastItsLeases(paused -> cluster.await(
@@ -72,7 +75,7 @@ class ProcessTests {
         cluster.child(C).stop();
         long lastLease = System.nanoTime() + Cluster.LEASE.toNanos();
 
-        // What was under way when they stopped may have prolonged, by a moment, what its own vote knows of a holder.
+        // Messages in flight when the voters stopped may have briefly extended a lease in this instance's own vote.
         assertThat(awaitRefusal(A, lastLease + Cluster.LEASE.toNanos()))
                 .contains("1 of 3 voters answered")
                 .contains(B)
@@ -84,7 +87,7 @@ class ProcessTests {
         cluster.awaitProgress(Cluster.NODES);
     }
 
-    /** The node with the data directory. {@code scripts/rolling-update} restarts all of them. */
+    /** Restarts the instance that has a data directory. {@code scripts/rolling-update} restarts all instances. */
     @Test
     void theOthersGoOnDuringAnOrderlyRestart() {
         cluster.child(A).terminate();
@@ -109,8 +112,8 @@ class ProcessTests {
         cluster.wires().silence(C);
         long lastLease = System.nanoTime() + Cluster.LEASE.toNanos();
 
-        // What was under way when the wires fell silent may have prolonged, by a moment, what its own vote knows of a
-        // holder.
+        // Messages in flight when the links were silenced may have briefly extended a lease in this instance's own
+        // vote.
         assertThat(awaitRefusal(C, lastLease + Cluster.LEASE.toNanos()))
                 .contains("1 of 3 voters answered")
                 .contains(A)
@@ -123,10 +126,13 @@ class ProcessTests {
         cluster.awaitProgress(Cluster.NODES);
     }
 
-    /** Why a node was refused what it asked for after that time; one that joined an older request may still be told of its answer. */
+    /**
+     * Returns the reason why a request made after the given time was refused. A request that joined an older one may
+     * still receive that request's response.
+     */
     private static String awaitRefusal(String node, long since) {
         AtomicReference<String> refusal = new AtomicReference<>("");
-        cluster.await(node + " is refused for want of votes", () -> {
+        cluster.await(node + " is refused because too few voters respond", () -> {
             history.refusal(node, since).ifPresent(line -> refusal.set(line.words()));
             return refusal.get().contains("voters answered");
         });

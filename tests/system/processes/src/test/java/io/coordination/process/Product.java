@@ -10,22 +10,22 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 
 /**
- * One state of the product, for instances to run with.
+ * One version of the product that instances can run.
  *
- * @param classPath of the instances
- * @param scripts where its SQL is
- * @param arguments for the instances
+ * @param classPath the classpath of the instances
+ * @param scripts the location of its SQL scripts
+ * @param arguments the arguments for the instances
  */
 record Product(String name, String classPath, String scripts, List<String> arguments) {
 
     private static final String SCRIPTS = "io/coordination/jdbc/";
 
-    /** What this process runs with. */
+    /** Returns the version that this process runs. */
     static Product today(List<String> arguments) {
         return new Product("today", System.getProperty("java.class.path"), "classpath:" + SCRIPTS, arguments);
     }
 
-    /** A release, with the libraries of this process. */
+    /** Returns a released version, with the libraries of this process. */
     static Product released(Path jars) {
         String others = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
                 .filter(entry -> !entry.matches(".*/coordination-(core|spring-boot-starter)/target/.*"))
@@ -40,7 +40,7 @@ record Product(String name, String classPath, String scripts, List<String> argum
 
     void createTables(String url) {
         ResourceDatabasePopulator populator = new ResourceDatabasePopulator();
-        // MariaDB reads what looks like a comment
+        // MariaDB executes some statements that look like comments
         populator.setBlockCommentStartDelimiter("/*-");
         for (String script : List.of("schema.sql", "lock.sql", "inbox.sql", "state.sql")) {
             populator.addScript(new DefaultResourceLoader().getResource(scripts + script));

@@ -5,7 +5,10 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 
-/** When each node last said what it says again and again while all is well, and its longest pause. Safe for any thread. */
+/**
+ * Tracks, for each instance, the last time that it reported each recurring kind of event, and the longest pause between
+ * such events. Thread-safe.
+ */
 final class Progress {
 
     private record Work(String node, Kind kind) {}
@@ -14,7 +17,8 @@ final class Progress {
     private final Map<Work, Long> longestPauses = new HashMap<>();
 
     synchronized void add(Run run, Line line) {
-        // A leader writes without waiting for a seat, and an instance hears itself without the others
+        // Ignore progress that needs no other instance: a leader writes without waiting for a seat, and an instance
+        // receives its own messages
         if (line.seat().equals(Leading.GROUP) || line.words().startsWith(run + ":")) {
             return;
         }
@@ -25,12 +29,12 @@ final class Progress {
         }
     }
 
-    /** Whether a node has said something of this kind about a time after that one. */
+    /** Returns whether an instance has reported an event of this kind after the given time. */
     synchronized boolean hasSaid(String node, Kind kind, long since) {
         return latest.getOrDefault(new Work(node, kind), Long.MIN_VALUE) > since;
     }
 
-    /** The longest pause that has ended since they were forgotten. */
+    /** Returns the longest pause that has ended since the pauses were last reset. */
     synchronized Duration longestPause(String node, Kind kind) {
         return Duration.ofNanos(longestPauses.getOrDefault(new Work(node, kind), 0L));
     }

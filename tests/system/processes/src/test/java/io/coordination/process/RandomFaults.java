@@ -15,8 +15,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /**
- * Hits the servers of a shop with faults. Each server gets its next fault when it sells again, so faults of different servers overlap.
- * Some faults hit all servers at once. The seed decides the order and the lengths of the faults, but not their timing.
+ * Injects faults into the servers of a shop. Each server gets its next fault once it is selling again, so faults on
+ * different servers overlap. Some faults affect all servers at the same time. The seed determines the order and the
+ * lengths of the faults, but not their timing.
  */
 final class RandomFaults {
 
@@ -26,7 +27,7 @@ final class RandomFaults {
 
     private record Strike(ServerFault fault, List<TicketServer> servers, Duration calmBefore, Duration length) {
 
-        /** Until its servers sell again. It only spreads the faults evenly. */
+        /** Estimates the time until the servers sell again. Used only to spread the faults evenly. */
         Duration estimatedTime() {
             return calmBefore.plus(length).plusSeconds(fault == ServerFault.KILL ? 8 : 1);
         }
@@ -40,7 +41,7 @@ final class RandomFaults {
         this.random = new Random(seed);
     }
 
-    /** Returns when the last fault has ended. A fault that hits all servers counts once for each. */
+    /** Returns when the last fault has ended. A fault that affects all servers counts once for each server. */
     void inject(int faults) throws InterruptedException, ExecutionException {
         ExecutorService threads = Executors.newCachedThreadPool();
         Map<TicketServer, Future<?>> latest = new HashMap<>();
@@ -63,7 +64,9 @@ final class RandomFaults {
         }
     }
 
-    /** Each kind occurs once before any kind is repeated. The first fault is a kill, as its restart takes longest. */
+    /**
+     * Each kind occurs once before any kind is repeated. The first fault is a kill, because its restart takes longest.
+     */
     private List<Strike> plan(int faults) {
         List<Strike> strikes = new ArrayList<>();
         List<ServerFault> kinds = new ArrayList<>(KINDS);

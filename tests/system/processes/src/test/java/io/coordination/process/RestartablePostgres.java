@@ -6,7 +6,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 
-/** A PostgreSQL that keeps its port and its data when it restarts. It ends no idle transaction, as by default. */
+/**
+ * A PostgreSQL server that keeps its port and its data across restarts. As by default, it does not terminate idle
+ * transactions.
+ */
 final class RestartablePostgres {
 
     private final int port = new Ports(ProcessHandle.current().pid()).next();
@@ -33,7 +36,7 @@ final class RestartablePostgres {
         return port;
     }
 
-    /** Breaks all connections, and rolls their transactions back. */
+    /** Breaks all connections, and rolls back their transactions. */
     void restart() throws IOException {
         server.close();
         server = settings.start();

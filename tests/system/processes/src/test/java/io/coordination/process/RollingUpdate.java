@@ -14,32 +14,33 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replaces three instances of a release, one after another and under load, by today's, and back.
+ * Replaces three instances of a release with the current build and back again, one at a time and under load.
  *
- * <p>Arguments: the folder of the released jars; stores and {@linkplain Way ways} of copies, or none for all; properties for today's
- * instances, such as {@code --coordination.store=local} to see that the checks find something.
+ * <p>Arguments: the folder of the released jars; the stores and {@linkplain Way link types} to test, or none for all;
+ * and properties for the instances of the current build, such as {@code --coordination.store=local} to confirm that the
+ * checks detect violations.
  */
 final class RollingUpdate {
 
     private static final Map<Kind, String> WORK = Map.of(
             Kind.ACCEPTED, "write under a lock",
-            Kind.HEARD, "message of another instance",
+            Kind.HEARD, "message from another instance",
             Kind.CHANGED, "change of the shared state");
 
     private static final int MOST_PRINTED = 10;
 
     /**
-     * The longest time without success at one instance while one was replaced.
+     * The longest time without success at one instance while an instance was being replaced.
      *
      * @param restart how long the replaced instance was not ready
      */
     private record Pause(String node, Kind work, Duration length, String replaced, Duration restart) {
 
-        /** A request may wait for a lock for so long, whatever happens to the instances. */
+        /** A request may wait this long for a lock even without a restart. */
         private static final Duration TOLERANCE = Duration.ofSeconds(2);
 
         boolean isExplained() {
-            // The replaced instance may wait once before its end, and once after its start
+            // The replaced instance may wait once before it stops, and once after it starts
             return length.compareTo(restart.plus(TOLERANCE.multipliedBy(node.equals(replaced) ? 2 : 1))) <= 0;
         }
 
@@ -94,11 +95,11 @@ final class RollingUpdate {
             System.exit(2);
         }
         PrintStream out = System.out;
-        // What is logged must not come between the verdicts
+        // Keep log output from being interleaved with the results
         System.setOut(System.err);
         boolean passed = true;
         for (Store store : stores) {
-            // Instances on a database or Redis are copies that find each other, unless their release cannot do that
+            // Instances on a database or Redis discover each other, unless their release does not support that
             if (store == Store.PEERS || released.name().equals("0.1")) {
                 passed &= passes(released, today, store, null, out);
             } else {
@@ -110,7 +111,7 @@ final class RollingUpdate {
         System.exit(passed ? 0 : 1);
     }
 
-    /** The values that are named, or all if none is. */
+    /** Returns the named values, or all values if none is named. */
     private static <E extends Enum<E>> List<E> named(E[] all, List<String> names) {
         List<E> named =
                 Stream.of(all).filter(each -> names.contains(name(each))).toList();
@@ -145,12 +146,12 @@ final class RollingUpdate {
             return new Cluster(name, 1, store, released, arguments.toArray(String[]::new));
         }
         arguments.add("--coordination.peers.direct=" + (way == Way.DIRECT));
-        // About 40 messages a second from each, so that every start and stop meets some
+        // About 40 messages per second from each instance, so that every start and stop overlaps with some
         arguments.add("--process.talk-pause=50");
         return Cluster.ofCopies(name, Cluster.NODES.size(), store, released, arguments.toArray(String[]::new));
     }
 
-    /** Prints the verdict as well. */
+    /** Runs one update, and prints its result. */
     private boolean passes(String title, Product next) {
         int known = history.violations().size();
         String details = "";
@@ -163,7 +164,7 @@ final class RollingUpdate {
             details = "; at most " + Collections.max(pauses, Comparator.comparing(Pause::length));
             pauses.stream()
                     .filter(pause -> !pause.isExplained())
-                    .forEach(pause -> history.violated("Longer than the restart explains: " + pause + "."));
+                    .forEach(pause -> history.violated("The pause is longer than the restart explains: " + pause + "."));
             if (way != null) {
                 cluster.nodes.forEach(messagesOfCopies::awaitAll);
             }
@@ -200,7 +201,7 @@ final class RollingUpdate {
         for (String node : cluster.nodes) {
             for (Kind kind : WORK.keySet()) {
                 cluster.await(
-                        "a " + WORK.get(kind) + " at " + node + " after " + replaced + " began with " + next.name(),
+                        "a " + WORK.get(kind) + " at " + node + " after " + replaced + " started with " + next.name(),
                         () -> progress.hasSaid(node, kind, ready));
                 pauses.add(new Pause(
                         node, kind, progress.longestPause(node, kind), replaced, Duration.ofNanos(ready - began)));

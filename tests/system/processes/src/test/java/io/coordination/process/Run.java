@@ -2,7 +2,7 @@ package io.coordination.process;
 
 import org.jspecify.annotations.Nullable;
 
-/** One process of a node. */
+/** One process of an instance. */
 final class Run {
 
     final String node;
@@ -16,7 +16,7 @@ final class Run {
         this.number = number;
     }
 
-    /** At this time it was alive for the last time, as far as is known. */
+    /** Records the last time at which the process is known to have been alive. */
     void ended(long at) {
         endedAt = at;
     }

@@ -8,12 +8,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** The tables of a {@link TicketShop} and its payment service, and the rules that they must keep. */
+/** The tables of a {@link TicketShop} and its payment service, and the invariants that they must satisfy. */
 final class SalesRecords {
 
     static final String UNSETTLED_CHARGES = "charges without ticket or refund";
 
-    /** Tickets have no unique key, so that a repeated one shows. Each call for a refund has its own row. */
+    /** Tickets have no unique key, so that duplicates are visible. Each refund call has its own row. */
     private static final String TABLES = """
             create table payment (attempt text primary key, order_id text, seat text, node text,
                 charged boolean default false, refunded boolean default false, at timestamptz default clock_timestamp());
@@ -32,7 +32,7 @@ final class SalesRecords {
                 select r.*, p.node as owner from refund r join payment p using (attempt) where r.node <> p.node
             """;
 
-    /** Each query finds the rows that break a rule. */
+    /** Each query finds the rows that violate a rule. */
     private static final Map<String, String> RULES = Map.of(
             UNSETTLED_CHARGES,
             "select * from unsettled",
@@ -78,7 +78,7 @@ final class SalesRecords {
         Applications.await("the journal has no open operation", () -> applications.number(OPEN_OPERATIONS) == 0);
     }
 
-    /** The broken rules, each with the rows that break it. */
+    /** Returns the violated rules, each with the rows that violate it. */
     Map<String, List<?>> violations() {
         Map<String, List<?>> violations = new TreeMap<>();
         RULES.forEach((rule, query) -> violations.put(rule, jdbc.queryForList(query)));
@@ -97,7 +97,7 @@ final class SalesRecords {
         return undoneDuringPause("true");
     }
 
-    /** Counts those of {@link #undoneDuringPause()} that were refunded again after their owner woke up. */
+    /** Counts the charges from {@link #undoneDuringPause()} that were refunded again after their owner resumed. */
     long undoneAgainAfterPause() {
         return undoneDuringPause("exists (select from refund where attempt = r.attempt and at > f.ended)");
     }

@@ -28,8 +28,9 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * A process with two jobs that are due each second. Each run is reported in the table {@code attempt} at once, and in {@code work} by its
- * transaction. A run that takes its job's row from {@code hold} waits for a line of input between the two.
+ * A process with two jobs that are due every second. Each run is recorded immediately in the table {@code attempt}, and
+ * within its transaction in the table {@code work}. A run that removes its job's row from {@code hold} waits for a line
+ * of input between these two writes.
  */
 @Configuration(proxyBeanMethods = false)
 @EnableAutoConfiguration
@@ -98,7 +99,7 @@ class SchedulingInstance {
         jdbc.update("insert into work (attempt) values (?)", attempt);
     }
 
-    /** The store keeps only the last 20 runs, so each run saves those before it. */
+    /** The store keeps only the last 20 runs, so each run saves the preceding ones. */
     private void copyHistory(String job) {
         outsideTransaction.batchUpdate(
                 "insert into history values (?, ?, ?, ?, ?, ?) on conflict do nothing",

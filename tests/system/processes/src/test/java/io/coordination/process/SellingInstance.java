@@ -10,7 +10,10 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** An application of its own process that sells, and publishes each sale in its transaction. Some sales are rolled back. It ends with the process that has started it. */
+/**
+ * An application in its own process that makes sales, and publishes each sale in its transaction. Some sales are rolled
+ * back. It exits when its parent process does.
+ */
 @Configuration(proxyBeanMethods = false)
 @EnableAutoConfiguration
 class SellingInstance {

@@ -8,11 +8,14 @@ import java.util.Random;
 enum ServerFault {
     KILL(0, 0.5),
     SHORT_PAUSE(0.1, 0.6),
-    /** Connections to the database are closed, and so are new ones. */
+    /** Existing and new connections to the database are closed. */
     RESET(0.1, 2),
-    /** Nothing gets through, and no connection is closed. The statements arrive afterwards. */
+    /** No traffic passes, but no connection is closed. The statements arrive after the fault. */
     SILENCE(0.5, 2.5),
-    /** Statements arrive, but their answers do not. Then the connections are closed, so the outcome of commits is unknown. */
+    /**
+     * Statements arrive, but their responses do not. The connections are then closed, so the outcome of commits is
+     * unknown.
+     */
     LOST_ANSWERS(0.1, 1.5),
     LONG_PAUSE(1.5, 2.5);
 

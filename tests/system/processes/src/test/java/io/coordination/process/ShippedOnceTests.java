@@ -20,12 +20,12 @@ class ShippedOnceTests {
 
     private static final List<String> SETTINGS = List.of(
             "--coordination.messages.topics." + OrderingInstance.TOPIC + ".publish=durable",
-            // The log is kept for this long for a killed process
+            // The log is retained this long for a killed process
             "--coordination.messages.patience=5s",
             "--coordination.jdbc.initialize-schema=always",
             "--coordination.peers.address=localhost");
 
-    /** Shipments have no unique key, so that a repeated one shows. */
+    /** Shipments have no unique key, so that duplicates are visible. */
     private static final String TABLES = """
             create table shop as select true as open;
             create table customer as select id, 0 as sequence from generate_series(1, 20) id;
@@ -48,7 +48,7 @@ class ShippedOnceTests {
             shop.signal("a", "STOP");
             shop.start(ShippingInstance.class, "c");
             await(
-                    "another process ships the order of the paused one",
+                    "another process ships the order of the paused process",
                     () -> shop.number("select count(*) from shipment join held using (order_id)") > 0);
             shop.signal("a", "CONT");
             shop.sendLine("a");
@@ -70,8 +70,8 @@ class ShippedOnceTests {
             shop.start(ShippingInstance.class, "d");
             awaitWork(shop, "d");
             shop.jdbc.update("update shop set open = false");
-            await("all is shipped", () -> unhandled(shop, "shipment") == 0);
-            await("all is audited", () -> unhandled(shop, "audit") == 0);
+            await("all orders are shipped", () -> unhandled(shop, "shipment") == 0);
+            await("all orders are audited", () -> unhandled(shop, "audit") == 0);
             for (String table : List.of("", "_log", "_delivery", "_key", "_dead_letter")) {
                 String name = "coordination_outbox" + table;
                 await(name + " is empty", () -> shop.number("select count(*) from " + name) == 0);
@@ -87,7 +87,7 @@ class ShippedOnceTests {
         shop.awaitRows("shipment", ROWS_AS_PROGRESS, nodes);
     }
 
-    /** Returns when the process has inserted a shipment that it does not commit. */
+    /** Returns when the process has inserted a shipment without committing it. */
     private static void holdShipment(Applications shop, String node) throws IOException {
         shop.jdbc.update("delete from held");
         shop.sendLine(node);

@@ -11,8 +11,8 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 
 /**
- * An {@link OrderingInstance} that also ships and audits the orders. After one line of input, its next shipment waits before the
- * commit, and is reported in the table {@code held}. A second line lets it go on.
+ * An {@link OrderingInstance} that also ships and audits the orders. After one line of input, its next shipment waits
+ * before the commit, and is recorded in the table {@code held}. A second line lets it continue.
  */
 class ShippingInstance {
 
@@ -47,7 +47,7 @@ class ShippingInstance {
         }
     }
 
-    /** The attempts outlast a restart of the database. */
+    /** Enough attempts to outlast a restart of the database. */
     @CausalListener(topic = OrderingInstance.TOPIC, name = "audit", attempts = 20)
     void audit(Order order) {
         jdbc.update("insert into audit (order_id) values (?)", order.id());

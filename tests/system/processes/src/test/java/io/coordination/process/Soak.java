@@ -14,18 +14,19 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Three processes under random faults, for as long as asked. The seed decides which faults come in which order and for how
- * long; what happens between the processes is different each time. After each round all must go on, and what was said is checked.
+ * Runs three processes under random faults for a given time. The seed determines the faults, their order and their
+ * length; the interleaving between the processes differs on each run. After each round, all processes must make
+ * progress, and their reported events are checked.
  *
- * <p>Arguments: minutes; a seed, or "new"; properties for all instances, such as {@code --coordination.store=local} to see that
- * the checks find something.
+ * <p>Arguments: the number of minutes; a seed, or "new"; and properties for all instances, such as
+ * {@code --coordination.store=local} to confirm that the checks detect violations.
  */
 final class Soak {
 
     private static final List<Fault> FAULTS = List.of(Fault.values());
     private static final int LONGEST_FAULT = 10_000;
 
-    /** Beyond this a link is given up by both ends. */
+    /** Long enough for both ends of a link to time out. */
     private static final int LONGEST_OF_FEW = 15_000;
 
     private static final int ONE_OF = 8;
@@ -66,7 +67,7 @@ final class Soak {
         }
     }
 
-    /** One to three nodes have something wrong with them; then nothing is. */
+    /** Injects faults into one to three instances, and then ends the faults. */
     private String round(Cluster cluster) throws InterruptedException {
         List<String> nodes = new ArrayList<>(Cluster.NODES);
         Collections.shuffle(nodes, random);
@@ -90,7 +91,7 @@ final class Soak {
             cluster.awaitProgress(Cluster.NODES);
             cluster.awaitLeader();
         } catch (IllegalStateException | UncheckedIOException stuck) {
-            cluster.history().violated("After " + now + " not all go on: " + stuck.getMessage());
+            cluster.history().violated("Not all instances made progress after " + now + ": " + stuck.getMessage());
         }
         cluster.check();
         return now.toString();

@@ -13,7 +13,7 @@ import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.EventListener;
 
-/** Changes one state that all instances share, again and again. */
+/** Repeatedly changes one state that all instances share. */
 class StateLoad {
 
     private enum Light {
@@ -46,7 +46,7 @@ class StateLoad {
         worker.start();
     }
 
-    /** Waits for the last change: afterwards the database is closed. */
+    /** Waits for the last change, because the database is closed afterwards. */
     @EventListener
     void end(ContextClosedEvent closed) throws InterruptedException {
         stopped.countDown();

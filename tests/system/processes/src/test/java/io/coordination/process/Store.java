@@ -10,7 +10,7 @@ import java.sql.SQLException;
 import java.util.List;
 import org.h2.tools.Server;
 
-/** What decides who holds a lease. */
+/** The store that decides who holds a lease. */
 enum Store {
     PEERS,
     POSTGRESQL,
@@ -18,7 +18,7 @@ enum Store {
     H2,
     REDIS;
 
-    /** For the instances. */
+    /** Returns the command line arguments for the instances. */
     List<String> arguments() {
         return switch (this) {
             case PEERS -> List.of();
@@ -31,9 +31,9 @@ enum Store {
     }
 
     /**
-     * The database to which the instances write.
+     * Starts the database to which the instances write.
      *
-     * @param log where PostgreSQL logs to
+     * @param log the log file for PostgreSQL
      */
     Journal journal(Path log) {
         return switch (this) {
@@ -64,7 +64,7 @@ enum Store {
             return new Journal(
                     "jdbc:h2:tcp://localhost:" + server.getPort() + "/mem:processes;DB_CLOSE_DELAY=-1", server::stop);
         } catch (SQLException e) {
-            throw new IllegalStateException("H2 does not start.", e);
+            throw new IllegalStateException("H2 failed to start.", e);
         }
     }
 }

@@ -15,7 +15,10 @@ import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.EventListener;
 
-/** Says something to all instances now and then, and tells whoever started it what it says and hears, in that order. */
+/**
+ * Periodically publishes a message to all instances, and reports to the parent process what it publishes and receives,
+ * in order.
+ */
 class Talk {
 
     private static final Logger log = LoggerFactory.getLogger(Talk.class);
@@ -36,7 +39,7 @@ class Talk {
         this.longestPauseMillis = longestPauseMillis;
     }
 
-    /** What is said afterwards, here or elsewhere, comes after this. */
+    /** Any message that is published afterwards, here or on another instance, is causally after this one. */
     @CausalListener("talk")
     void hear(String word) {
         voice.say(Kind.HEARD, word);
@@ -57,8 +60,8 @@ class Talk {
 
     private void talk() {
         try {
-            for (int word = 1; !stopped.await(random.nextInt(longestPauseMillis), TimeUnit.MILLISECONDS); word++) {
-                say(writer + ":" + word);
+            for (int number = 1; !stopped.await(random.nextInt(longestPauseMillis), TimeUnit.MILLISECONDS); number++) {
+                say(writer + ":" + number);
             }
         } catch (InterruptedException | RuntimeException broken) {
             voice.say(Kind.BROKEN, "talk: " + broken);
@@ -66,7 +69,7 @@ class Talk {
     }
 
     private void say(String word) {
-        // Before it can be heard anywhere
+        // Report the message before any instance can receive it
         voice.say(Kind.SAID, word);
         try {
             Object unused =

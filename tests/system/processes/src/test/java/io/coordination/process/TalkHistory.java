@@ -16,8 +16,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * What instances have said to each other, and heard. Knows of each word all that happened before it, from what each process told in its
- * own order; its order needs no clock. Not safe for several threads.
+ * The messages that instances have published and received. It derives the causal past of each message from the order in
+ * which each process reported its events, so ordering needs no clock. Not thread-safe.
  */
 final class TalkHistory {
 
@@ -40,7 +40,10 @@ final class TalkHistory {
         add(run, line.kind(), line.words());
     }
 
-    /** What cannot be, of all that was told so far. What was heard before its speaker's own line was read is looked at next time. */
+    /**
+     * Returns the violations among all events reported so far. A message that was received before its publisher's own
+     * line was read is checked on the next call.
+     */
     List<String> objections() {
         followAll();
         return List.copyOf(objections);
@@ -57,8 +60,8 @@ final class TalkHistory {
     }
 
     /**
-     * What all instances should hear, of all that was told so far. A killed process loses the
-     * messages that had reached no other one.
+     * Returns the messages, among those reported so far, that all instances should receive. A killed process loses the
+     * messages that had not reached another process.
      */
     Set<String> published() {
         followAll();
@@ -75,7 +78,10 @@ final class TalkHistory {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** The messages since {@code from} that a process has not heard: those until {@code until}, and later ones whose successors it has heard. */
+    /**
+     * Returns the messages published since {@code from} that a process has not received: those published up to
+     * {@code until}, and later ones whose successors it has received.
+     */
     Set<String> missed(Run run, long from, long until) {
         Set<String> due = published(from, until);
         Teller teller = tellers.getOrDefault(run, new Teller());
@@ -111,9 +117,9 @@ final class TalkHistory {
 
     private void hear(Run run, Teller teller, String said, int word) {
         if (teller.heard.get(word)) {
-            objections.add(run + " has heard " + said + " twice.");
+            objections.add(run + " has received " + said + " twice.");
         } else if (teller.pastOfHeard.get(word)) {
-            objections.add(run + " has heard " + said + " after something that was said by somebody who knew of it.");
+            objections.add(run + " has received " + said + " after a message that causally depends on it.");
         }
         if (!run.equals(speakers.get(said))) {
             heardElsewhere.add(said);

@@ -25,7 +25,7 @@ class TalkHistoryTests {
         answered();
         history.add(c, Kind.HEARD, "b/1:1");
         history.add(c, Kind.HEARD, "a/1:1");
-        assertThat(history.objections()).hasSize(1).first().asString().contains("c/1 has heard a/1:1 after");
+        assertThat(history.objections()).hasSize(1).first().asString().contains("c/1 has received a/1:1 after");
     }
 
     @Test

@@ -11,12 +11,15 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 
-/** A process that sells tickets over HTTP. The property {@code spring.main.sources} names its class of {@link TicketSales}. */
+/**
+ * A process that sells tickets over HTTP. The property {@code spring.main.sources} names the {@link TicketSales} class
+ * to use.
+ */
 @Configuration(proxyBeanMethods = false)
 @EnableAutoConfiguration
 class TicketInstance {
 
-    /** The request for the number of purchases that are under way. */
+    /** The request that returns the number of purchases in progress. */
     static final String RUNNING = "running";
 
     private static final Logger log = LoggerFactory.getLogger(TicketInstance.class);

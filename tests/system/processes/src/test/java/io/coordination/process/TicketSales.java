@@ -12,7 +12,10 @@ import org.springframework.beans.factory.annotation.Value;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Three ways to sell a ticket, as applications write them. The operations are not durable; those of {@link Durable} are. */
+/**
+ * Three ways to sell a ticket, written as an application would. These operations are not durable; the operations of
+ * {@link Durable} are.
+ */
 class TicketSales {
 
     private static final Duration PAYMENT_TIMEOUT = Duration.ofSeconds(10);
@@ -43,7 +46,7 @@ class TicketSales {
         return payAndInsertTicket(order);
     }
 
-    /** Notes the half-done sales that it finds for its seat. The note is committed only if this sale succeeds. */
+    /** Records any half-done sales that it finds for its seat. The record is committed only if this sale succeeds. */
     @AtomicOperation(name = "sell-seat", id = "#order.id", rollback = "refund")
     @WithLock(name = "seat", key = "#order.seat", waitAtMost = "3s")
     @Transactional

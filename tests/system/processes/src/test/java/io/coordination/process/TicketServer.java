@@ -9,7 +9,10 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
 
-/** The place of one {@link TicketInstance}: its port, and its wire to the database. Each process there has a new node id. */
+/**
+ * The slot of one {@link TicketInstance}: its port, and its proxy to the database. Each process in this slot gets a new
+ * node id.
+ */
 final class TicketServer {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -61,7 +64,7 @@ final class TicketServer {
         applications.awaitRows("ticket", TICKETS_AS_PROGRESS, node);
     }
 
-    /** Whether the process answers, and works on no purchase. */
+    /** Returns whether the process responds and has no purchase in progress. */
     boolean isIdle() throws InterruptedException {
         assertThat(applications.isAlive(node)).as("%s is alive", node).isTrue();
         try {
