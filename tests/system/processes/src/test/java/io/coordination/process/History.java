@@ -129,7 +129,7 @@ final class History {
         }
         String objection = mutex.objection();
         if (objection != null) {
-            violations.add("Seat " + seat + ": no mutex with rising tokens does this: " + objection);
+            violations.add("Seat " + seat + ": not valid for a mutex with increasing tokens: " + objection);
         }
     }
 
@@ -141,7 +141,7 @@ final class History {
         for (Hold hold : inTime) {
             if (longest != null && longest.end() > hold.granted) {
                 violations.add(
-                        "Seat " + seat + ": two holders, each by its own judgement: " + longest + "; and " + hold);
+                        "Seat " + seat + ": two holders with overlapping leases: " + longest + "; and " + hold);
             }
             if (longest == null || hold.end() > longest.end()) {
                 longest = hold;

@@ -79,7 +79,7 @@ class HistoryTests {
 
         granted(b, 6, 30, 40, 2_000);
 
-        assertFound("no mutex with rising tokens");
+        assertFound("not valid for a mutex with increasing tokens");
     }
 
     @Test
