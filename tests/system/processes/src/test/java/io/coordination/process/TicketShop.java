@@ -9,10 +9,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Three servers that sell tickets, with their database, their payment service and their clients. */
+/** Three servers that sell tickets, together with their database, payment service and clients. */
 final class TicketShop implements AutoCloseable {
 
-    /** No check needs a lease to last, so it may be shorter than a pause of the machine. */
+    /** No check depends on a lease surviving, so the lease may be shorter than a pause of the machine. */
     static final Duration LEASE = Duration.ofSeconds(2);
 
     private static final int SERVERS = 3;
@@ -23,10 +23,14 @@ final class TicketShop implements AutoCloseable {
     private final Applications applications;
     private final Buyers buyers;
 
-    /** @param data the directory of the database */
+    /**
+     * Starts the database.
+     *
+     * @param data the data directory of the database
+     */
     TicketShop(String name, Class<? extends TicketSales> sales, Path data) throws IOException {
         RestartablePostgres postgres = new RestartablePostgres(data);
-        // The ports begin after that of the database, which does not listen yet
+        // Allocate ports after the database's port, which is not yet bound
         Ports ports = new Ports(postgres.port());
         applications = new Applications(name, postgres::start, settings(sales, ports.next()));
         servers = Stream.generate(() -> new TicketServer(applications, ports.next(), postgres.port()))
@@ -36,7 +40,7 @@ final class TicketShop implements AutoCloseable {
         records = new SalesRecords(applications, buyers);
     }
 
-    /** Starts processes and clients, and returns when each server sells. */
+    /** Starts the processes and clients, and returns once every server is selling. */
     void open(long seed) throws IOException {
         applications.start(PaymentService.class, "payments");
         for (TicketServer server : servers) {
@@ -57,13 +61,13 @@ final class TicketShop implements AutoCloseable {
         fault.end(server);
     }
 
-    /** Stops the clients, and waits until these servers have answered all requests. */
+    /** Stops the clients, and waits until the given servers have responded to all requests. */
     void stopSales(List<TicketServer> running) throws InterruptedException {
         buyers.stop();
-        running.forEach(server -> await(server.node() + " has answered all requests", server::isIdle));
+        running.forEach(server -> await(server.node() + " has responded to all requests", server::isIdle));
     }
 
-    /** Prints a summary, also after a failure. */
+    /** Prints a summary, even after a failure. */
     @Override
     public void close() {
         try (applications;

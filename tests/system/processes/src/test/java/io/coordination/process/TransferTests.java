@@ -8,7 +8,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** Three processes make random transfers under the locks of both accounts, while they are paused and killed. */
+/** Three processes make random transfers under the locks of both accounts while they are paused and killed. */
 @EnabledOnOs(OS.LINUX)
 class TransferTests {
 
@@ -41,7 +41,7 @@ class TransferTests {
         assertThat(bank.jdbc.queryForList(
                         "select * from account a where balance <> ? + (select coalesce(sum(amount), 0) from booking where account = a.id)",
                         OPENING_BALANCE))
-                .as("accounts that differ from their bookings")
+                .as("accounts whose balance does not match their bookings")
                 .isEmpty();
         assertThat(
                         bank.jdbc.queryForList(

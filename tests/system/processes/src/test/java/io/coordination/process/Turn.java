@@ -7,7 +7,10 @@ import io.coordination.process.Line.Kind;
 import org.springframework.dao.DataAccessException;
 import org.springframework.transaction.TransactionException;
 
-/** What is done under a lease, and said of it. It never asks whether it is held before it writes: that is for the guard to say. */
+/**
+ * Performs and reports the work done under a lease. It never checks the lease before writing, because rejecting stale
+ * writes is the guard's job.
+ */
 record Turn(Voice voice, Ledger ledger, Lease lease, long asked, String words) {
 
     void begin() {
@@ -47,14 +50,14 @@ record Turn(Voice voice, Ledger ledger, Lease lease, long asked, String words) {
         ended(began);
     }
 
-    /** Says when it began to end; the caller releases after this. */
+    /** Reports the start of the release and returns its time. The caller must release the lease afterwards. */
     long ending() {
         long began = System.nanoTime();
         voice.say(Kind.RELEASING, lease, began, words);
         return began;
     }
 
-    /** After the release. */
+    /** Reports that the release has completed. */
     void ended(long began) {
         long at = System.nanoTime();
         boolean released = lease.state() == LeaseState.RELEASED;

@@ -4,7 +4,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
-/** What {@link ProcessTests} look for is found where it is. */
+/** Verifies that the checks of {@link ProcessTests} detect violations when coordination is disabled. */
 @EnabledOnOs(OS.LINUX)
 class UncoordinatedTests {
 
@@ -12,11 +12,11 @@ class UncoordinatedTests {
     void processesThatEachArbitrateForThemselvesAreFound() {
         try (Cluster cluster =
                 new Cluster("uncoordinated", 1, "--coordination.store=local", "--process.guarded=false")) {
-            cluster.await("all of it is found", () -> {
+            cluster.await("all expected violations are detected", () -> {
                 cluster.check();
                 String found = cluster.history().violations().toString();
-                return found.contains("two holders, each by its own judgement")
-                        && found.contains("no mutex with rising tokens does this")
+                return found.contains("two holders with overlapping leases")
+                        && found.contains("not valid for a mutex with increasing tokens")
                         && found.contains("accepted out of token order");
             });
         }

@@ -4,7 +4,7 @@ import io.coordination.lock.Lease;
 import io.coordination.process.Line.Kind;
 import java.io.PrintStream;
 
-/** What an instance says to whoever started it. Safe for any thread. */
+/** Reports the events of an instance to its parent process. Thread-safe. */
 final class Voice {
 
     private final PrintStream out;
@@ -22,9 +22,9 @@ final class Voice {
         say(Line.of(kind, words));
     }
 
-    /** Says something about a lease, and whether it is held by the judgement of its holder. */
+    /** Reports an event of a lease, including whether the holder considers the lease held. */
     void say(Kind kind, Lease lease, long began, String words) {
-        // Read before the lease is asked: what it says then was true at this time as well
+        // Read the time before querying the lease, so that a lease found to be held was also held at this time
         long at = System.nanoTime();
         long until = at + lease.remaining().toNanos();
         say(new Line(kind, lease.resource().key(), lease.token().value(), began, at, until, words));

@@ -1,6 +1,6 @@
 package io.coordination.process;
 
-/** How copies are linked. */
+/** The ways in which instances can be linked. */
 enum Way {
     DIRECT,
     STORE

@@ -1,6 +1,7 @@
 /**
- * Instances as processes of their own, under load and faults: killed, stopped, restarted, cut off. {@code Instance} is such a
- * process, {@code Cluster} starts three of them, {@code History} judges what they say.
+ * Tests instances as separate processes under load and faults: killed, paused, restarted and disconnected.
+ * {@code Instance} is one such process, {@code Cluster} starts three of them, and {@code History} checks the events
+ * that they report.
  */
 @NullMarked
 package io.coordination.process;

@@ -32,7 +32,7 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Protocol;
 import redis.embedded.RedisServer;
 
-/** One of two masters of a Redis Cluster ends. */
+/** Tests the failure of one of the two masters of a Redis Cluster. */
 class ClusterOutageTests {
 
     private static final int SLOTS = 16_384;

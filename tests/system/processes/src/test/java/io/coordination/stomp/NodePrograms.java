@@ -18,7 +18,7 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
 
-/** Programs for Node, with modules that are taken from webjars. */
+/** Runs Node.js programs with modules extracted from WebJars. */
 final class NodePrograms {
 
     private final Path folder;
@@ -31,7 +31,7 @@ final class NodePrograms {
         return Program.find("Install Node 18 or newer", "node", "nodejs");
     }
 
-    /** Makes what a webjar has a module of this name. */
+    /** Extracts a WebJar as a Node.js module with the given name. */
     void addModule(String webjar, String module) throws IOException {
         String marker = "META-INF/maven/org.webjars.npm/" + webjar + "/pom.properties";
         URL url = getClass().getClassLoader().getResource(marker);
@@ -39,7 +39,7 @@ final class NodePrograms {
             for (JarEntry entry : Collections.list(jar.entries())) {
                 String prefix = "META-INF/resources/webjars/" + webjar + "/";
                 if (!entry.isDirectory() && entry.getName().startsWith(prefix)) {
-                    // After the prefix comes the version
+                    // The prefix is followed by the version
                     String path = entry.getName().substring(entry.getName().indexOf('/', prefix.length()) + 1);
                     Path target = folder.resolve("node_modules").resolve(module).resolve(path);
                     Files.createDirectories(target.getParent());
@@ -52,7 +52,7 @@ final class NodePrograms {
         }
     }
 
-    /** The lines it prints until it ends. */
+    /** Runs the script to completion and returns the lines that it printed. */
     List<String> run(String script, String... arguments) throws IOException, InterruptedException {
         Path file = folder.resolve(script);
         try (InputStream in = getClass().getResourceAsStream(script)) {
@@ -70,7 +70,7 @@ final class NodePrograms {
         process.destroyForcibly();
         List<String> lines = Files.readAllLines(output, StandardCharsets.UTF_8);
         if (!ended) {
-            fail("It did not end. It said " + lines);
+            fail("The script did not exit in time. Output: " + lines);
         }
         return lines;
     }

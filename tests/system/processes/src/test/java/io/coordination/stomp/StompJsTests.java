@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** stomp.js, which knows nothing of links, against the hub. */
+/** Tests the hub with stomp.js, which is unaware of the link protocol. */
 class StompJsTests {
 
     @TempDir
@@ -48,7 +48,7 @@ class StompJsTests {
             assertThat(end.next()).isEqualTo(TestEnd.message(0, "tell", "x"));
             assertThat(end.next()).isEqualTo(TestEnd.message(1, "echo", "\u00fcber \ud83d\ude00\0 all"));
             assertThat(end.next()).isEqualTo(new Frame.Acknowledged(1));
-            assertThat(end.end()).isEqualTo("the other end took its leave");
+            assertThat(end.end()).isEqualTo("the other end disconnected");
             assertThat(end.complaints).isEmpty();
         }
     }
@@ -57,8 +57,7 @@ class StompJsTests {
     void itIsToldWhatWasWrong() throws Exception {
         try (TestHub hub = TestHub.trusting()) {
             assertThat(node.run("stomp-js-client.js", hub.door().toString()))
-                    .contains("ERROR There are no transactions here: BEGIN is not understood."
-                            + " / There are no transactions here: BEGIN is not understood.");
+                    .contains("ERROR Transactions are not supported: cannot process BEGIN." + " / Transactions are not supported: cannot process BEGIN.");
             assertThat(hub.nextEnd().complaint().cause()).isEqualTo(Cause.MALFORMED);
         }
     }

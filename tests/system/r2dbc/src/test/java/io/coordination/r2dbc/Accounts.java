@@ -11,7 +11,7 @@ import org.springframework.transaction.annotation.Transactional;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Runs the work of a test under each combination of annotations. */
+/** Runs a test's work under each combination of annotations. */
 class Accounts {
 
     record Account(@Id String id, long balance) {}
@@ -43,7 +43,7 @@ class Accounts {
     }
 
     @WithLock(name = "account", key = "#id", waitAtMost = "0s")
-    public <T> Mono<T> lockedAtOnce(String id, Mono<T> work) {
+    public <T> Mono<T> lockedWithoutWait(String id, Mono<T> work) {
         return work;
     }
 

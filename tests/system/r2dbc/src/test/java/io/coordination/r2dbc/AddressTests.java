@@ -26,7 +26,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.util.ClassUtils;
 import reactor.core.publisher.Mono;
 
-/** The locks find the database of an application that has only added the JDBC driver. */
+/** Verifies that the locks find the database of an R2DBC application that has added only the JDBC driver. */
 @Timeout(120)
 class AddressTests {
 
@@ -134,7 +134,7 @@ class AddressTests {
 
         assertThatThrownBy(Bank.at(url)::run)
                 .rootCause()
-                .hasMessageContaining("no translation: sslSni. Set spring.datasource.url")
+                .hasMessageContaining("cannot be translated: sslSni. Set spring.datasource.url")
                 .hasMessageNotContaining("secret");
 
         takeALock(Bank.at(url, "spring.datasource.url=" + database.jdbcUrl(), "spring.datasource.username=postgres"));
@@ -149,7 +149,7 @@ class AddressTests {
 
         assertThatThrownBy(withBean(Bank.with(), ConnectionFactory.class, own)::run)
                 .rootCause()
-                .hasMessageContaining("does not tell its options. Set spring.datasource.url");
+                .hasMessageContaining("does not expose its options. Set spring.datasource.url");
         assertThatThrownBy(withBean(
                         Bank.with(advice).properties("spring.datasource.hikari.schema=books"),
                         ConnectionFactory.class,
@@ -177,7 +177,7 @@ class AddressTests {
     static void takeALock(SpringApplicationBuilder application) {
         try (ConfigurableApplicationContext bank = application.run()) {
             assertThat(bank.getBean(Accounts.class)
-                            .lockedAtOnce("a", Mono.just("held"))
+                            .lockedWithoutWait("a", Mono.just("held"))
                             .block())
                     .isEqualTo("held");
         }
@@ -188,7 +188,7 @@ class AddressTests {
                 context -> ((GenericApplicationContext) context).registerBean(type, () -> type.cast(bean)));
     }
 
-    /** A class that Spring Boot 3 and 4 have in different packages. */
+    /** Resolves a class whose package differs between Spring Boot 3 and 4. */
     static Class<?> bootClass(String... names) {
         return Stream.of(names)
                 .map(name -> "org.springframework.boot." + name)

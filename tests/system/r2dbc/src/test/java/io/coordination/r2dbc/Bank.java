@@ -15,7 +15,7 @@ class Bank {
         return with(properties).properties("spring.r2dbc.url=" + r2dbcUrl);
     }
 
-    /** Without a web server and without links, unless the properties say otherwise. */
+    /** Creates the application without a web server or links, unless the properties enable them. */
     static SpringApplicationBuilder with(String... properties) {
         return new SpringApplicationBuilder(Bank.class)
                 .properties(

@@ -5,7 +5,7 @@ import io.coordination.annotation.CausalListener;
 import io.coordination.jdbc.JdbcFencingGuard;
 import io.coordination.state.SharedStates;
 
-/** Beans that use the features which work in JDBC transactions. */
+/** Beans that use the features that require JDBC transactions. */
 final class JdbcFeatures {
 
     static final String DURABLE_TOPIC = "coordination.messages.topics.sales.publish=durable";
@@ -19,7 +19,7 @@ final class JdbcFeatures {
     static class ExactlyOnce {
 
         @CausalListener(topic = "news", name = "archive", exactlyOnce = true)
-        public void hear(String text) {}
+        public void onNews(String text) {}
     }
 
     static class Durable {

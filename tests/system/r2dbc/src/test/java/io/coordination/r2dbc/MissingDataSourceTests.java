@@ -10,7 +10,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
-/** Features that need a JDBC transaction stop the start. {@link WithStarterJdbcTests} follows the advice. */
+/**
+ * Verifies that features that need a JDBC transaction fail at startup. {@link WithStarterJdbcTests} applies the advice
+ * from the error message.
+ */
 @ExtendWith(OutputCaptureExtension.class)
 class MissingDataSourceTests {
 

@@ -6,7 +6,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** A database of its own in a real PostgreSQL, which ends with the tests. It has the tables of {@link Accounts}. */
+/**
+ * A dedicated database on a real PostgreSQL server that runs for the duration of the tests. It contains the tables for
+ * {@link Accounts}.
+ */
 record Postgres(String name, JdbcTemplate jdbc) {
 
     private static final EmbeddedPostgres SERVER = start();

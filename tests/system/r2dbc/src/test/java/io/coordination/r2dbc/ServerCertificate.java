@@ -11,14 +11,14 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 
-/** Lets PostgreSQL offer TLS with a self-signed certificate for localhost. */
+/** Enables TLS in PostgreSQL with a self-signed certificate for localhost. */
 final class ServerCertificate {
 
     private static final String PASSWORD = "password";
 
     private ServerCertificate() {}
 
-    /** Returns the file of the certificate. */
+    /** Installs the certificate and returns its file. */
     static Path install(Postgres database, Path folder) throws Exception {
         Path store = folder.resolve("server.p12");
         List<String> command = new ArrayList<>(List.of(

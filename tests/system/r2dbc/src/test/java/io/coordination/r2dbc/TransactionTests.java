@@ -34,7 +34,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.util.context.Context;
 
-/** The lock encloses a reactive transaction, however that begins. */
+/** Verifies that the lock encloses a reactive transaction, regardless of how the transaction is started. */
 @Timeout(60)
 class TransactionTests {
 
@@ -130,9 +130,9 @@ class TransactionTests {
         Mono<Long> token = Mono.deferContextual(
                 context -> Mono.just(context.get(Lease.class).token().value()));
         Mono<Long> first = isOperation ? accounts.operation(id, token) : accounts.locked(id, token);
-        Mono<Long> later = accounts.newTransaction(accounts.lockedAtOnce(id, token));
+        Mono<Long> later = accounts.newTransaction(accounts.lockedWithoutWait(id, token));
 
-        accounts.transaction(first.flatMap(taken -> Flux.concat(first, later, accounts.lockedAtOnce(id, token))
+        accounts.transaction(first.flatMap(taken -> Flux.concat(first, later, accounts.lockedWithoutWait(id, token))
                         .doOnNext(reentered -> assertThat(reentered).isEqualTo(taken))
                         .then(Mono.fromRunnable(
                                 () -> assertThat(locks.status(resource)).isPresent()))))
@@ -156,7 +156,7 @@ class TransactionTests {
     void aCallFindsTheLockBusyWhileAnotherOfItsTransactionRuns() {
         CompletableFuture<Void> isInside = new CompletableFuture<>();
         Mono<Void> holder = accounts.locked(id, signal(isInside).then(Mono.never()));
-        Mono<Void> second = Mono.fromFuture(isInside).then(accounts.lockedAtOnce(id, Mono.empty()));
+        Mono<Void> second = Mono.fromFuture(isInside).then(accounts.lockedWithoutWait(id, Mono.empty()));
 
         assertThatThrownBy(accounts.transaction(Mono.when(holder, second))::block)
                 .isInstanceOf(LockNotAcquiredException.class);

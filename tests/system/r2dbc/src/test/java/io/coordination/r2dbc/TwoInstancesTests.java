@@ -36,7 +36,9 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
-/** Two instances with WebFlux, each with a pool of 10 R2DBC connections to a distant PostgreSQL. */
+/**
+ * Tests two WebFlux instances, each with a pool of 10 R2DBC connections to a PostgreSQL server with simulated latency.
+ */
 @Timeout(180)
 class TwoInstancesTests {
 
@@ -56,7 +58,7 @@ class TwoInstancesTests {
             this.accounts = accounts;
         }
 
-        /** Every other request takes the lock inside its transaction. */
+        /** Half of the requests acquire the lock inside their transaction. */
         @PostMapping("/{id}/{request}")
         public Mono<Void> add(@PathVariable String id, @PathVariable int request) {
             return request % 4 < 2
@@ -71,7 +73,7 @@ class TwoInstancesTests {
         }
 
         @CausalListener(topic = "news")
-        public void hear(String text) {
+        public void onNews(String text) {
             news.add(text);
         }
 

@@ -23,11 +23,11 @@ import org.springframework.r2dbc.connection.R2dbcTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 import reactor.core.publisher.Mono;
 
-/** Applications that have spring-boot-starter-jdbc beside R2DBC. */
+/** Tests applications that use spring-boot-starter-jdbc alongside R2DBC. */
 @Tag("starter-jdbc")
 class WithStarterJdbcTests {
 
-    /** What the errors of {@link MissingDataSourceTests} advise. */
+    /** The beans that the error messages in {@link MissingDataSourceTests} recommend. */
     static class Advice {
 
         @Bean

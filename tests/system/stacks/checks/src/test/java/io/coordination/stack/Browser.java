@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.net.http.WebSocket;
 import java.util.concurrent.CompletionStage;
 
-/** Speaks STOMP over a WebSocket, and subscribes to the news of the shop. */
+/** A STOMP over WebSocket client that subscribes to the shop's news topic. */
 final class Browser implements WebSocket.Listener, AutoCloseable {
 
     private final WebSocket socket;
@@ -25,7 +25,7 @@ final class Browser implements WebSocket.Listener, AutoCloseable {
         send("SEND\ndestination:/app/say\ncontent-type:application/json\n\n{\"text\":\"" + text + "\"}");
     }
 
-    /** All frames so far. */
+    /** Returns all frames received so far. */
     String received() {
         return received;
     }

@@ -24,7 +24,7 @@ import org.awaitility.core.ThrowingRunnable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** An application in a process of its own. Its log is in {@code target/processes}. */
+/** An application that runs as a separate process. Its log is written to {@code target/processes}. */
 final class Instance implements AutoCloseable {
 
     static final Ports PORTS = new Ports(ProcessHandle.current().pid());
@@ -39,7 +39,11 @@ final class Instance implements AutoCloseable {
     private final Path log;
     private final Process process;
 
-    /** @param main the class within this package */
+    /**
+     * Starts the process.
+     *
+     * @param main the name of the main class, relative to this package
+     */
     Instance(String name, List<Path> classPath, String main, List<String> properties) throws IOException {
         this.name = name;
         this.log = Files.createDirectories(Path.of("target", "processes")).resolve(name + ".log");
@@ -71,10 +75,10 @@ final class Instance implements AutoCloseable {
         assertThat(process.isAlive()).as(log()).isTrue();
     }
 
-    /** Returns the log. */
+    /** Waits for the process to exit and returns its log. */
     String awaitEnd() throws IOException, InterruptedException {
         assertThat(process.waitFor(START_TIMEOUT.toSeconds(), TimeUnit.SECONDS))
-                .as("%s has ended", name)
+                .as("%s has exited", name)
                 .isTrue();
         return log();
     }

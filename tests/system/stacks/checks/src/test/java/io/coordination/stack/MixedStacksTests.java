@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 
-/** One application runs on all supported stacks at once, with one database, as in a rolling update. */
+/** Runs one application on all supported stacks simultaneously with a shared database, as in a rolling update. */
 class MixedStacksTests {
 
     private static final List<Instance> SHOPS = new ArrayList<>();
@@ -36,7 +36,7 @@ class MixedStacksTests {
         for (Instance shop : SHOPS) {
             eventually(() -> assertThat(
                             shop.actuator("coordinationpage").path("instances").findValuesAsString("answers"))
-                    .as("the instances that answer %s", shop)
+                    .as("the instances that respond to %s", shop)
                     .containsExactly("true", "true", "true"));
         }
     }
@@ -58,11 +58,11 @@ class MixedStacksTests {
         database.close();
     }
 
-    static Stream<Arguments> each() {
+    static Stream<Arguments> shops() {
         return SHOPS.stream().map(shop -> Arguments.argumentSet(shop.toString(), shop));
     }
 
-    /** Both directions between any two stacks. */
+    /** Returns every ordered pair of different stacks. */
     static Stream<Arguments> pairs() {
         return SHOPS.stream()
                 .flatMap(first -> SHOPS.stream()
@@ -112,13 +112,13 @@ class MixedStacksTests {
     }
 
     @ParameterizedTest(autoCloseArguments = false)
-    @MethodSource("each")
+    @MethodSource("shops")
     void jobsRun(Instance shop) {
-        eventually(() -> assertThat(shop.events()).contains("job", "job of ShedLock"));
+        eventually(() -> assertThat(shop.events()).contains("job", "ShedLock job"));
     }
 
     @ParameterizedTest(autoCloseArguments = false)
-    @MethodSource("each")
+    @MethodSource("shops")
     void aFailedOperationIsRolledBack(Instance shop) throws Exception {
         assertThat(shop.post("/charge?id=declined-" + shop)).contains("The card is declined.");
 
@@ -138,13 +138,13 @@ class MixedStacksTests {
     }
 
     @ParameterizedTest(autoCloseArguments = false)
-    @MethodSource("each")
+    @MethodSource("shops")
     void payloadsAreWrittenByTheMapperOfTheApplication(Instance shop) throws Exception {
         assertThat(shop.get("/payload")).contains("\"total_cents\":1500");
     }
 
     @ParameterizedTest(autoCloseArguments = false)
-    @MethodSource("each")
+    @MethodSource("shops")
     void messagesArriveUnchangedOnAllStacks(Instance publisher) throws Exception {
         assertThat(publisher.post("/publish?topic=transient&id=" + publisher)).isEqualTo("done");
         assertThat(publisher.post("/publish?topic=durable&id=" + publisher)).isEqualTo("done");
@@ -170,7 +170,7 @@ class MixedStacksTests {
     }
 
     @ParameterizedTest(autoCloseArguments = false)
-    @MethodSource("each")
+    @MethodSource("shops")
     void healthAndMetersAreReported(Instance shop) throws Exception {
         shop.post("/sell?seat=measured");
 
@@ -182,7 +182,7 @@ class MixedStacksTests {
     }
 
     @ParameterizedTest(autoCloseArguments = false)
-    @MethodSource("each")
+    @MethodSource("shops")
     void endpointsAnswerWithAndWithoutTheirOptionalParameters(Instance shop) throws Exception {
         String name = "shown-" + shop;
         shop.post("/hold?name=" + name);
@@ -202,7 +202,7 @@ class MixedStacksTests {
     }
 
     @ParameterizedTest(autoCloseArguments = false)
-    @MethodSource("each")
+    @MethodSource("shops")
     void thePageShowsTheJobsOfAllStacks(Instance shop) throws Exception {
         assertThat(shop.get("/actuator/coordinationpage", "text/html").body()).containsIgnoringCase("<!doctype html>");
         for (Instance other : SHOPS) {

@@ -47,7 +47,7 @@ class SingleStackTests {
 
     @Test
     void jackson2NeedsNeitherABeanNorItsModules() throws Exception {
-        // Spring Boot's own support for WebSocket needs the bean
+        // Spring Boot's own WebSocket support requires the mapper bean
         String missing = "spring-boot-(jackson2|websocket)|jackson-(datatype|module)";
         try (Instance bare = small("databind", without(Stack.JACKSON2, missing))) {
             bare.awaitStart();

@@ -14,7 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
 
-/** A version of Spring Boot with its libraries, as the module {@code boot-<name>} has resolved them. */
+/** A version of Spring Boot and its libraries, as resolved by the module {@code boot-<name>}. */
 enum Stack {
     UNSUPPORTED,
     OLDEST,
@@ -23,7 +23,7 @@ enum Stack {
 
     private static final Map<Path, Path> JARS = new ConcurrentHashMap<>();
 
-    /** Also the node id of its shop. */
+    /** Returns the name in lower case, which is also the node id of the stack's shop. */
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT);
@@ -57,7 +57,10 @@ enum Stack {
         }
     }
 
-    /** {@code mvn test} builds no jars of our modules, and gives their {@code target/classes} instead. */
+    /**
+     * Packs a classes directory into a jar, because {@code mvn test} resolves the project's modules to
+     * {@code target/classes} instead of jars.
+     */
     private static Path pack(Path classes) {
         Path jar = Path.of("target", classes.getParent().getParent().getFileName() + ".jar");
         int status = ToolProvider.findFirst("jar")
@@ -72,7 +75,7 @@ enum Stack {
                         "-C",
                         classes.toString(),
                         ".");
-        assertThat(status).as("the status of jar for %s", classes).isZero();
+        assertThat(status).as("the exit status of jar for %s", classes).isZero();
         return jar;
     }
 }

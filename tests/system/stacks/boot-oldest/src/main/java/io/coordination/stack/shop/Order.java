@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.time.Month;
 import java.util.Optional;
 
-/** Has values that the generations of Jackson treat differently by default. */
+/** Contains values that Jackson 2 and 3 treat differently by default. */
 public record Order(
         String id,
         int totalCents,
@@ -29,7 +29,7 @@ public record Order(
                 new Checked<>(new Payment.Card("17")));
     }
 
-    /** Returns the id if the order has arrived unchanged, and otherwise all its values. */
+    /** Returns the id if the order arrived unchanged, and otherwise all its values. */
     String summary() {
         return equals(withId(id)) ? id : toString();
     }

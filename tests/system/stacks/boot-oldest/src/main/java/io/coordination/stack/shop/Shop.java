@@ -11,7 +11,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Records what happens on this instance. Each instance has its own jobs, so that every stack runs some. */
+/** Records the events on this instance. Each instance has its own jobs, so that every stack runs some. */
 @Service
 public class Shop {
 
@@ -60,6 +60,6 @@ public class Shop {
     @net.javacrumbs.shedlock.spring.annotation.SchedulerLock(name = "reminders-${coordination.node-id:test}")
     public void remind() {
         LockAssert.assertLocked();
-        events.add("job of ShedLock");
+        events.add("ShedLock job");
     }
 }

@@ -22,7 +22,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Lets the tests use the shop. A lock that cannot be taken answers "busy". */
+/** Exposes the shop to the tests. Responds with "busy" if a lock cannot be acquired. */
 @RestController
 record ShopController(
         Shop shop,

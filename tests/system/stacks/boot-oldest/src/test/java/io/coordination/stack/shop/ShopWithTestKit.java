@@ -16,7 +16,7 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 
-/** Tests that a user would write. Their process runs them with the JUnit of its stack. */
+/** Tests like those that a user would write. They run in a separate process, with the JUnit version of its stack. */
 @SpringBootTest
 @WithOtherInstance
 @WithOperationCrashes
