@@ -1,7 +1,7 @@
 # The box office as three instances and a database, each in a container. First: mvn -DskipTests -pl sample-app -am package
 # Then: COORDINATION_SECRET=$(openssl rand -base64 32) docker compose -f deployment/compose/compose.yaml up
-# Checked against the schema of Compose files; the containers were never started. With an empty database an instance may fail once, as another one creates
-# the same table, and is started again.
+# This file was checked against the Compose schema, but its containers were never started. With an empty database, two instances may
+# create the same table at once. One of them then fails, and is restarted.
 x-instance: &instance
   image: eclipse-temurin:17-jre
   volumes:
@@ -10,7 +10,7 @@ x-instance: &instance
     database:
       condition: service_healthy
   restart: unless-stopped
-  # Requests, operations, leaders' work, messages and locks end one after another, 30 s at most each.
+  # Requests, operations, leader tasks, messages and locks shut down in turn, in at most 30 s each.
   stop_grace_period: 3m
 
 x-environment: &environment
@@ -18,7 +18,7 @@ x-environment: &environment
   SPRING_PROFILES_ACTIVE: postgres
   SPRING_DATASOURCE_URL: jdbc:postgresql://database:5432/box_office
   SPRING_DATASOURCE_PASSWORD: box_office
-  # Without these, the instances of the sample look for each other on loopback. A browser takes box-a.localhost for this machine too.
+  # By default the instances of the sample connect on loopback. Browsers resolve box-a.localhost to this machine.
   SPRING_APPLICATION_JSON: |
     {
       "coordination.peers.address": "0.0.0.0",

@@ -1,5 +1,5 @@
-# Three instances that vote, as a StatefulSet. Replace "shop" and the image. Its fields are checked in each build; it was never applied to a cluster.
-# The secret is made once: kubectl create secret generic shop-coordination --from-literal=secret="$(openssl rand -base64 32)"
+# Three voters as a StatefulSet. Replace "shop" and the image. Each build checks the fields, but the file was never applied to a cluster.
+# Create the secret once: kubectl create secret generic shop-coordination --from-literal=secret="$(openssl rand -base64 32)"
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -21,14 +21,14 @@ data:
           shop-1: ws://shop-1.shop-peers:8090
           shop-2: ws://shop-2.shop-peers:8090
 ---
-# Gives each voter a name under which the others find it.
+# Gives each voter a stable DNS name.
 apiVersion: v1
 kind: Service
 metadata:
   name: shop-peers
 spec:
   clusterIP: None
-  # A voter is ready when others have told it what they know. They have to find it before.
+  # A voter becomes ready only after the others have linked with it, so its name must resolve before that.
   publishNotReadyAddresses: true
   selector:
     app: shop
@@ -54,12 +54,12 @@ kind: StatefulSet
 metadata:
   name: shop
 spec:
-  # As many as there are members. More instances are workers: workers.yaml.
+  # Must match the member list. To scale out, add workers: see workers.yaml.
   replicas: 3
   serviceName: shop-peers
-  # All at once after an outage: two of three are needed. Updates go one by one all the same.
+  # Start all pods together after an outage, because a majority is needed. Updates still replace one pod at a time.
   podManagementPolicy: Parallel
-  # A pod comes back with another address, and is ready before all others have linked with it there: the cluster's DNS may tell them the old one for 30 s.
+  # A restarted pod has a new address, and the cluster DNS may return the old one for 30 s. Wait until the others have linked with it.
   minReadySeconds: 45
   selector:
     matchLabels:
@@ -71,7 +71,7 @@ spec:
         app: shop
         coordination: voter
     spec:
-      # 10 s of preStop, then requests, operations, leaders' work, messages and locks, 30 s at most each. Mostly it takes less than a second.
+      # 10 s for preStop, then at most 30 s each for requests, operations, leader tasks, messages and locks. It usually takes under a second.
       terminationGracePeriodSeconds: 180
       topologySpreadConstraints:
         # Two voters on one machine stop all locks when it fails.
@@ -98,28 +98,28 @@ spec:
             - name: SPRING_CONFIG_ADDITIONAL_LOCATION
               value: file:/etc/shop/
             - name: JAVA_TOOL_OPTIONS
-              # For how many seconds the JVM remembers the address of another pod; 30 without this.
+              # How many seconds the JVM caches the address of another pod. The default is 30.
               value: -Dsun.net.inetaddr.ttl=5
           ports:
             - name: http
               containerPort: 8080
             - name: peers
               containerPort: 8090
-          # Not readiness: an instance that waits for others would be killed before they come.
+          # Do not use readiness here: an instance that waits for the others would be killed before they start.
           startupProbe:
             httpGet:
               path: /actuator/health/liveness
               port: http
             periodSeconds: 2
             failureThreshold: 60
-          # Never with coordination in it: a restart brings no majority back, and takes a vote away.
+          # Keep "coordination" out of this probe: a restart does not restore a majority, and removes another vote.
           livenessProbe:
             httpGet:
               path: /actuator/health/liveness
               port: http
             periodSeconds: 10
             timeoutSeconds: 5
-          # Says no until the vote of the instance counts, so that an update does not stop the next one before.
+          # Fails until the instance can vote, so that an update does not stop the next pod too early.
           readinessProbe:
             httpGet:
               path: /actuator/health/readiness
@@ -128,7 +128,7 @@ spec:
             timeoutSeconds: 2
           lifecycle:
             preStop:
-              # Requests go on coming until all have heard that the pod ends. Kubernetes 1.30 or newer.
+              # Requests keep arriving until all proxies have removed the pod. Needs Kubernetes 1.30 or newer.
               sleep:
                 seconds: 10
           resources:
@@ -136,7 +136,7 @@ spec:
               cpu: 500m
               memory: 512Mi
             limits:
-              # None for the processor: an instance that is throttled for seconds is suspected, and loses leases.
+              # No CPU limit: an instance that is throttled for seconds is suspected, and loses its leases.
               memory: 1Gi
           volumeMounts:
             - name: configuration
@@ -151,7 +151,7 @@ kind: PodDisruptionBudget
 metadata:
   name: shop-voters
 spec:
-  # Of three voters two have to be there.
+  # Two of the three voters must be running.
   maxUnavailable: 1
   selector:
     matchLabels:

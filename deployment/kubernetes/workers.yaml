@@ -1,5 +1,5 @@
-# More instances of the same application, without a vote. They come and go as they like: kubectl scale deployment shop-workers --replicas=10
-# They share the configuration, the secret and the Service of application.yaml. Checked as that file is, and never applied to a cluster.
+# More instances of the same application, without a vote. Scale them freely: kubectl scale deployment shop-workers --replicas=10
+# They share the configuration, the secret and the Service of application.yaml. Like that file, this one was never applied to a cluster.
 apiVersion: apps/v1
 kind: Deployment
 metadata:

@@ -1,16 +1,16 @@
 # promtool test rules coordination.rules.test.yml
 #
-# Each case says which alerts fire, and so that no other does. Series are as instances have them, read every 15 seconds.
+# Each case lists all firing alerts, so it also checks that no other alert fires.
 rule_files:
   - coordination.rules.yml
 
 evaluation_interval: 1m
 
 tests:
-  - name: an update replaces one instance after another, and nobody is called
+  - name: a rolling update fires no alert
     interval: 15s
     input_series:
-      # shop-1 ends at 5 minutes, and is back two minutes later
+      # shop-1 stops at 5 minutes, and is back two minutes later
       - series: 'coordination_peers_round_trip_seconds{job="shop", instance="shop-0", node="shop-1"}'
         values: '0.002x20 NaN+0x8 0.002x40'
       - series: 'coordination_peers_members{job="shop", instance="shop-0", state="gone"}'
@@ -19,7 +19,7 @@ tests:
         values: '0x20 1 0x48'
       - series: 'coordination_peers_vote{job="shop", instance="shop-1", state="recovering"}'
         values: '0x20 _x6 1 0x42'
-      # One was refused a lock as it shut down, two were told that it was busy
+      # One acquisition failed during the shutdown, and two found the lock busy
       - series: 'coordination_lock_acquire_seconds_count{job="shop", instance="shop-1", name="seat", outcome="failed"}'
         values: '0x19 1 _x8 0x40'
       - series: 'coordination_lock_acquire_seconds_count{job="shop", instance="shop-0", name="seat", outcome="busy"}'
@@ -30,12 +30,12 @@ tests:
         values: '0 2 1 0 0 3 0 1x60'
       - series: 'coordination_lock_lost_total{job="shop", instance="shop-0", name="seat"}'
         values: '0x70'
-      # It led, and another one was elected
+      # Leadership moves from shop-1 to shop-0
       - series: 'coordination_election_leader{job="shop", instance="shop-1", group="expiry"}'
         values: '1x19 0 _x8 0x40'
       - series: 'coordination_election_leader{job="shop", instance="shop-0", group="expiry"}'
         values: '0x22 1x48'
-      # Others waited for a message for a moment; an operation was undone
+      # Messages were held back briefly, and an operation was rolled back
       - series: 'coordination_messages_held_back_longest_seconds{job="shop", instance="shop-0"}'
         values: '0x20 1.5 0x49'
       - series: 'coordination_operation_rollback_seconds_count{job="shop", instance="shop-0", executor="operations", name="charge", outcome="success"}'
@@ -44,7 +44,7 @@ tests:
         values: '0x70'
       - series: 'coordination_operation_unstarted_total{job="shop", instance="shop-0", executor="operations", outcome="evicted"}'
         values: '0x70'
-      # Somebody who looks for open ports came by once
+      # A port scanner connected once
       - series: 'coordination_peers_refused_total{job="shop", instance="shop-0", cause="malformed"}'
         values: '0x20 3x50'
     promql_expr_test:
@@ -52,7 +52,7 @@ tests:
         eval_time: 17m
         exp_samples: []
 
-  - name: two of three are down, and the third gets no locks
+  - name: two of three voters are down
     interval: 15s
     input_series:
       - series: 'coordination_lock_acquire_seconds_count{job="shop", instance="shop-0", name="seat", outcome="failed"}'
@@ -88,7 +88,7 @@ tests:
         eval_time: 20m
         exp_samples: []
 
-  - name: one hangs under a lock that others wait for, until its maximum hold is over
+  - name: a holder hangs until its maximum hold expires
     interval: 15s
     input_series:
       - series: 'coordination_lock_acquire_seconds_count{job="shop", instance="shop-0", name="report", outcome="acquired"}'
@@ -123,7 +123,7 @@ tests:
         eval_time: 24m
         exp_samples: []
 
-  - name: more operations come than are done
+  - name: operations arrive faster than they complete
     interval: 15s
     input_series:
       - series: 'coordination_operation_rejected_total{job="shop", instance="shop-0", executor="operations", reason="queue_full"}'
@@ -143,7 +143,7 @@ tests:
         eval_time: 14m
         exp_samples: []
 
-  - name: a critical operation takes the place of another one in a full queue
+  - name: a critical operation evicts another from a full queue
     interval: 15s
     input_series:
       - series: 'coordination_operation_rejected_total{job="shop", instance="shop-0", executor="operations", reason="queue_full"}'
@@ -157,7 +157,7 @@ tests:
           - labels: 'ALERTS{alertname="CoordinationQueueFull", alertstate="firing", severity="critical", job="shop", instance="shop-0", executor="operations"}'
             value: 1
 
-  - name: an operation hangs, is cancelled, and does not leave
+  - name: an operation hangs, and ignores its cancellation
     interval: 15s
     input_series:
       - series: 'coordination_operation_stalled_total{job="shop", instance="shop-0", executor="operations"}'
@@ -181,7 +181,7 @@ tests:
           - labels: 'ALERTS{alertname="CoordinationOperationAbandoned", alertstate="firing", severity="warning", job="shop", instance="shop-0", executor="operations"}'
             value: 1
 
-  - name: rollbacks fail, the first one of an operation and one more of another
+  - name: both the first and a later failure of a rollback are reported
     interval: 15s
     input_series:
       - series: 'coordination_operation_rollback_seconds_count{job="shop", instance="shop-0", executor="operations", name="charge", outcome="failed"}'
@@ -207,7 +207,7 @@ tests:
         eval_time: 22m
         exp_samples: []
 
-  - name: a subscriber cannot handle a message
+  - name: a listener cannot handle a message
     interval: 15s
     input_series:
       - series: 'coordination_messages_dead_letters_total{job="shop", instance="shop-0", subscriber="board.onReserved"}'
@@ -227,7 +227,7 @@ tests:
         eval_time: 17m
         exp_samples: []
 
-  - name: a durable rollback succeeds at a later try, and another stays stuck beyond a restart until it is resolved
+  - name: one durable rollback succeeds on retry, and another stays stuck until it is resolved
     interval: 15s
     input_series:
       - series: 'coordination_operation_durable_stuck{job="shop", instance="shop-0"}'
@@ -238,11 +238,11 @@ tests:
         values: '0x3 1x11 0x23 1x59 0x20'
       - series: 'coordination_operation_durable_unknown{job="shop", instance="shop-1"}'
         values: '0x120'
-      # This one cannot reach the database
+      # This instance cannot reach the database
       - series: 'coordination_operation_durable_stuck{job="shop", instance="shop-2"}'
-        values: '_x76 NaN+0x44'
+        values: '_x84 NaN+0x16 0x20'
       - series: 'coordination_operation_durable_unknown{job="shop", instance="shop-2"}'
-        values: '_x76 NaN+0x44'
+        values: '_x84 NaN+0x16 0x20'
     promql_expr_test:
       - expr: ALERTS{alertstate="firing"}
         eval_time: 3m
@@ -354,7 +354,7 @@ tests:
         values: '0x20 1x20 stale'
       - series: 'coordination_messages_dead_letters_stored{job="shop", instance="shop-1", topic="sales", listener="shipping"}'
         values: '0x20 1x100 0x20'
-      # This one cannot reach the database
+      # This instance cannot reach the database
       - series: 'coordination_messages_dead_letters_stored{job="shop", instance="shop-2", topic="sales", listener="shipping"}'
         values: '_x114 NaN NaN NaN NaN stale'
     promql_expr_test:
@@ -392,7 +392,7 @@ tests:
         eval_time: 17m
         exp_samples: []
 
-  - name: an instance dies whose last messages had reached only some of the others
+  - name: an instance dies before all others have received its last messages
     interval: 15s
     input_series:
       - series: 'coordination_messages_held_back_longest_seconds{job="shop", instance="shop-0"}'
@@ -401,7 +401,7 @@ tests:
         values: '0x22 4x80'
       - series: 'process_start_time_seconds{job="shop", instance="shop-0"}'
         values: '-10000x110'
-      # This one has just started
+      # This instance has just started
       - series: 'coordination_messages_skipped_total{job="shop", instance="shop-1"}'
         values: '_x18 0 105x80'
       - series: 'process_start_time_seconds{job="shop", instance="shop-1"}'
@@ -421,7 +421,7 @@ tests:
         eval_time: 17m
         exp_samples: []
 
-  - name: a slow subscriber keeps others from publishing
+  - name: a slow listener blocks publishers
     interval: 15s
     input_series:
       - series: 'coordination_messages_refused_total{job="shop", instance="shop-0", topic="seats", reason="no_room"}'
@@ -441,7 +441,7 @@ tests:
         eval_time: 12m
         exp_samples: []
 
-  - name: one copy is killed and replaced, and another stays registered without a link
+  - name: one instance is killed and replaced, and another stays registered without a link
     interval: 15s
     input_series:
       - series: 'coordination_peers_round_trip_seconds{job="shop", instance="shop-0", node="killed"}'
@@ -469,7 +469,7 @@ tests:
         eval_time: 17m
         exp_samples: []
 
-  - name: an instance stands still for some seconds of each minute
+  - name: an instance pauses for a few seconds every minute
     interval: 15s
     input_series:
       - series: 'coordination_peers_members{job="shop", instance="shop-0", state="suspected"}'
@@ -491,7 +491,7 @@ tests:
         eval_time: 40m
         exp_samples: []
 
-  - name: a machine is suspended again and again, an instance runs twice, and a stranger tries to link
+  - name: a host is suspended repeatedly, a node id is used twice, and a client has the wrong secret
     interval: 15s
     input_series:
       - series: 'coordination_peers_vote{job="shop", instance="shop-0", state="recovering"}'
@@ -520,3 +520,150 @@ tests:
         exp_samples:
           - labels: 'ALERTS{alertname="CoordinationVoteMissing", alertstate="firing", severity="warning", job="shop", instance="shop-1", state="superseded"}'
             value: 1
+
+  - name: callers wait long for one lock, while a fast lock and a rarely used lock fire no alert
+    interval: 15s
+    input_series:
+      # A mean wait of 2 s for 15 minutes
+      - series: 'coordination_lock_acquire_seconds_count{job="shop", instance="shop-0", name="stock", outcome="acquired"}'
+        values: '0+10x100'
+      - series: 'coordination_lock_acquire_seconds_sum{job="shop", instance="shop-0", name="stock", outcome="acquired"}'
+        values: '0+20x60 1200x40'
+      - series: 'coordination_lock_acquire_seconds_count{job="shop", instance="shop-0", name="seat", outcome="acquired"}'
+        values: '0+100x100'
+      - series: 'coordination_lock_acquire_seconds_sum{job="shop", instance="shop-0", name="seat", outcome="acquired"}'
+        values: '0+5x100'
+      - series: 'coordination_lock_acquire_seconds_count{job="shop", instance="shop-0", name="report", outcome="acquired"}'
+        values: '0+0.25x100'
+      - series: 'coordination_lock_acquire_seconds_sum{job="shop", instance="shop-0", name="report", outcome="acquired"}'
+        values: '0+5x100'
+    promql_expr_test:
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 9m
+        exp_samples: []
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 14m
+        exp_samples:
+          - labels: 'ALERTS{alertname="CoordinationLockContended", alertstate="firing", severity="warning", job="shop", name="stock"}'
+            value: 1
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 21m
+        exp_samples: []
+
+  - name: a deadlock is broken
+    interval: 15s
+    input_series:
+      - series: 'coordination_lock_deadlocks_total{job="shop", instance="shop-0", name="account"}'
+        values: '0x20 1x60'
+      - series: 'coordination_lock_deadlocks_total{job="shop", instance="shop-1", name="account"}'
+        values: '0x80'
+    promql_expr_test:
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 4m
+        exp_samples: []
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 6m
+        exp_samples:
+          - labels: 'ALERTS{alertname="CoordinationDeadlock", alertstate="firing", severity="warning", job="shop", name="account"}'
+            value: 1
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 17m
+        exp_samples: []
+
+  - name: permits differ briefly during a rolling update, and for long after a wrong setting
+    interval: 1m
+    input_series:
+      - series: 'coordination_lock_permits{job="shop", instance="shop-0", name="export"}'
+        values: '5x4 8x45'
+      - series: 'coordination_lock_permits{job="shop", instance="shop-1", name="export"}'
+        values: '5x24 8x25'
+      - series: 'coordination_lock_permits{job="shop", instance="shop-0", name="import"}'
+        values: '5x50'
+      - series: 'coordination_lock_permits{job="shop", instance="shop-1", name="import"}'
+        values: '3x40 5x9'
+    promql_expr_test:
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 24m
+        exp_samples: []
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 36m
+        exp_samples:
+          - labels: 'ALERTS{alertname="CoordinationPermitsDiffer", alertstate="firing", severity="warning", job="shop", name="import"}'
+            value: 1
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 43m
+        exp_samples: []
+
+  - name: requests to the store time out once, time out repeatedly, or are rejected
+    interval: 15s
+    input_series:
+      - series: 'coordination_store_timeouts_total{job="shop", instance="shop-0"}'
+        values: '0x4 3x75'
+      - series: 'coordination_store_rejected_total{job="shop", instance="shop-0"}'
+        values: '0x80'
+      - series: 'coordination_store_timeouts_total{job="shop", instance="shop-1"}'
+        values: '0+1x40 40x40'
+      - series: 'coordination_store_rejected_total{job="shop", instance="shop-1"}'
+        values: '0x80'
+      - series: 'coordination_store_timeouts_total{job="shop", instance="shop-2"}'
+        values: '0x80'
+      - series: 'coordination_store_rejected_total{job="shop", instance="shop-2"}'
+        values: '0+9x40 360x40'
+    promql_expr_test:
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 3m
+        exp_samples: []
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 8m
+        exp_samples:
+          - labels: 'ALERTS{alertname="CoordinationStoreOverloaded", alertstate="firing", severity="warning", job="shop", instance="shop-1"}'
+            value: 1
+          - labels: 'ALERTS{alertname="CoordinationStoreOverloaded", alertstate="firing", severity="warning", job="shop", instance="shop-2"}'
+            value: 1
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 15m
+        exp_samples: []
+
+  - name: operations time out in the queue, and cancelled operations fire no alert
+    interval: 15s
+    input_series:
+      - series: 'coordination_operation_unstarted_total{job="shop", instance="shop-0", executor="operations", outcome="expired"}'
+        values: '0x20 2x60'
+      - series: 'coordination_operation_unstarted_total{job="shop", instance="shop-1", executor="operations", outcome="cancelled"}'
+        values: '0+1x80'
+    promql_expr_test:
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 4m
+        exp_samples: []
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 6m
+        exp_samples:
+          - labels: 'ALERTS{alertname="CoordinationOperationsExpired", alertstate="firing", severity="warning", job="shop", instance="shop-0", executor="operations"}'
+            value: 1
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 17m
+        exp_samples: []
+
+  - name: two instances cannot read their tables, and a third has just started
+    interval: 15s
+    input_series:
+      - series: 'coordination_operation_durable_open{job="shop", instance="shop-0"}'
+        values: '2x7 NaN+0x40 2x20'
+      - series: 'coordination_messages_backlog{job="shop", instance="shop-1", topic="sales", listener="shipping"}'
+        values: '9x7 NaN+0x40 9x20'
+      - series: 'coordination_operation_durable_open{job="shop", instance="shop-2"}'
+        values: 'NaN 2x68'
+    promql_expr_test:
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 6m
+        exp_samples: []
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 9m
+        exp_samples:
+          - labels: 'ALERTS{alertname="CoordinationTablesUnreadable", alertstate="firing", severity="warning", job="shop", instance="shop-0"}'
+            value: 1
+          - labels: 'ALERTS{alertname="CoordinationTablesUnreadable", alertstate="firing", severity="warning", job="shop", instance="shop-1"}'
+            value: 1
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 14m
+        exp_samples: []

@@ -1,25 +1,25 @@
-# What goes wrong with coordination, and what to do: docs/operating.md has a section for each alert, which the annotation "runbook" names.
+# Alerts for the coordination starter. The annotation "runbook" links each alert to its section in docs/operating.md.
 #
-# All instances of one application are taken to have the same label "job". Scrape once a minute or more often.
-# "critical": it does not work for somebody now. "warning": something is left to look after, or about to go wrong.
+# All instances of one application must have the same label "job". Scrape at least once a minute.
+# "critical": something is failing now. "warning": something needs cleanup, or is about to fail.
 groups:
   - name: coordination-locks
     rules:
       - alert: CoordinationLocksUnavailable
-        # One that failed, such as at the end of an instance, is out of the range before this has held for long enough.
+        # A single failure, such as during a shutdown, leaves the range before the alert fires.
         expr: sum by (job, instance) (increase(coordination_lock_acquire_seconds_count{outcome="failed"}[3m])) > 0
         for: 3m
         labels:
           severity: critical
         annotations:
-          summary: '{{ $labels.instance }} of {{ $labels.job }} gets no locks: what arbitrates does not answer it'
+          summary: '{{ $labels.instance }} of {{ $labels.job }} cannot acquire locks'
           description: >-
-            Look at "coordination" in /actuator/health of the instance: too few voters are up, or the database or Redis is out of reach. Bring
-            it back. Locks work again by themselves.
+            Check "coordination" in /actuator/health of the instance. Usually too few voters are up, or the database or Redis is unreachable.
+            Locks work again without a restart once the store is back.
           runbook: docs/operating.md#coordinationlocksunavailable
 
       - alert: CoordinationLockStuck
-        # Where instances do not know each other, those that do not lead wait for the lock of the leader all the time.
+        # Without links between the instances, followers wait for the lock of the leader all the time.
         expr: |
           sum by (job, name) (max_over_time(coordination_lock_waiting{name!~"leader|election"}[3m])) > 0
             and sum by (job, name) (increase(coordination_lock_acquire_seconds_count{outcome="acquired"}[3m])) == 0
@@ -27,10 +27,10 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: 'Callers of {{ $labels.job }} wait for the lock "{{ $labels.name }}", and nobody has got it for 5 minutes'
+          summary: 'The lock "{{ $labels.name }}" of {{ $labels.job }} has waiters, but has not been acquired for 5 minutes'
           description: >-
-            /actuator/coordination?name={{ $labels.name }} says who holds it, since when, and in which thread. Take a thread dump there. The lease
-            ends by itself after its maximum hold.
+            /actuator/coordinationpage shows the holder and its thread. Take a thread dump of that instance. The lease expires after its
+            maximum hold.
           runbook: docs/operating.md#coordinationlockstuck
 
       - alert: CoordinationLeaseLost
@@ -38,11 +38,65 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: '{{ $labels.instance }} of {{ $labels.job }} lost a lease of the lock "{{ $labels.name }}" while it worked under it'
+          summary: '{{ $labels.instance }} of {{ $labels.job }} lost a lease of the lock "{{ $labels.name }}" while holding it'
           description: >-
-            The history in /actuator/coordination?name={{ $labels.name }} says why: "expired" (it could not renew), "maximum-hold" (it took too
-            long) or "taken". Check the data of that work, unless its writes carry the fencing token.
+            The history in /actuator/coordination?name={{ $labels.name }} has the reason: "expired" (renewal failed), "maximum-hold" (the work took too
+            long), "taken" or "revoked". Check the data that the holder wrote, unless its writes check the fencing token.
           runbook: docs/operating.md#coordinationleaselost
+
+      - alert: CoordinationLockContended
+        # The mean wait of recent callers. The minimum of 10 acquisitions leaves out stuck and rarely used locks.
+        expr: |
+          sum by (job, name) (rate(coordination_lock_acquire_seconds_sum{outcome=~"acquired|busy"}[5m]))
+              / sum by (job, name) (rate(coordination_lock_acquire_seconds_count{outcome=~"acquired|busy"}[5m])) > 1
+            and sum by (job, name) (increase(coordination_lock_acquire_seconds_count{outcome="acquired"}[5m])) >= 10
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'Callers of {{ $labels.job }} wait {{ $value | humanizeDuration }} on average for the lock "{{ $labels.name }}"'
+          description: >-
+            Shorten the work under the lock, use a finer key, or raise its permits. If the lock is meant to throttle its callers, exclude its
+            name in this rule.
+          runbook: docs/operating.md#coordinationlockcontended
+
+      - alert: CoordinationDeadlock
+        expr: sum by (job, name) (increase(coordination_lock_deadlocks_total[10m])) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: 'A request for the lock "{{ $labels.name }}" of {{ $labels.job }} was refused to break a deadlock'
+          description: >-
+            The warning in the log shows which threads held and requested which locks. Acquire these locks in one call, or in the same order
+            everywhere.
+          runbook: docs/operating.md#coordinationdeadlock
+
+      - alert: CoordinationPermitsDiffer
+        # Different limits are expected during a rolling update.
+        expr: max by (job, name) (coordination_lock_permits) > min by (job, name) (coordination_lock_permits)
+        for: 30m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'Instances of {{ $labels.job }} use different permits for the lock "{{ $labels.name }}", so up to {{ $value }} callers can hold it'
+          description: >-
+            Finish the rolling update, or give all instances the same setting. If the code passes different limits on purpose, exclude the
+            name in this rule.
+          runbook: docs/operating.md#coordinationpermitsdiffer
+
+      - alert: CoordinationStoreOverloaded
+        expr: |
+          sum by (job, instance) (increase(coordination_store_timeouts_total[3m]))
+            + sum by (job, instance) (increase(coordination_store_rejected_total[3m])) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'Requests from {{ $labels.instance }} of {{ $labels.job }} to the database or Redis time out or are rejected'
+          description: >-
+            Leases may be lost next. Check the load and the latency of the store, and the network. coordination_store_waiting shows the queued
+            requests.
+          runbook: docs/operating.md#coordinationstoreoverloaded
 
   - name: coordination-operations
     rules:
@@ -53,21 +107,32 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: '{{ $labels.instance }} of {{ $labels.job }} turns operations away: the queue of "{{ $labels.executor }}" is full'
+          summary: '{{ $labels.instance }} of {{ $labels.job }} rejects operations: the queue of "{{ $labels.executor }}" is full'
           description: >-
-            The section "operations" of /actuator/coordination says what runs, for how long, and what takes long on the whole. Make that faster,
-            or raise coordination.operations.concurrency. A longer queue helps against bursts only.
+            The section "operations" of /actuator/coordination shows the running operations and their durations. Speed up the slow ones, or
+            raise coordination.operations.concurrency. A longer queue only helps with bursts.
           runbook: docs/operating.md#coordinationqueuefull
+
+      - alert: CoordinationOperationsExpired
+        expr: sum by (job, instance, executor) (increase(coordination_operation_unstarted_total{outcome="expired"}[10m])) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: 'Operations on {{ $labels.instance }} of {{ $labels.job }} timed out in the queue of "{{ $labels.executor }}", and never ran'
+          description: >-
+            "times" in the section "operations" of /actuator/coordination shows the slow operations. Raise
+            coordination.operations.concurrency, use a finer key, or raise the queue timeout.
+          runbook: docs/operating.md#coordinationoperationsexpired
 
       - alert: CoordinationOperationsStalled
         expr: sum by (job, instance, executor) (increase(coordination_operation_stalled_total[5m])) > 0
         labels:
           severity: critical
         annotations:
-          summary: 'Operations wait at {{ $labels.instance }} of {{ $labels.job }}, and nothing moves in "{{ $labels.executor }}"'
+          summary: 'The executor "{{ $labels.executor }}" on {{ $labels.instance }} of {{ $labels.job }} has queued operations, but makes no progress'
           description: >-
-            The section "operations" of /actuator/coordination says what runs and in which thread. Take a thread dump. What runs waits for
-            something: a lock, a connection, another service, or an operation behind it in the queue.
+            The section "operations" of /actuator/coordination lists the running operations and their threads. Take a thread dump. They
+            usually wait for a lock, a connection, another service, or an operation that is queued behind them.
           runbook: docs/operating.md#coordinationoperationsstalled
 
       - alert: CoordinationOperationAbandoned
@@ -76,14 +141,14 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: 'An operation at {{ $labels.instance }} of {{ $labels.job }} was to end and does not: it keeps its turn in "{{ $labels.executor }}"'
+          summary: 'A cancelled operation is still running on {{ $labels.instance }} of {{ $labels.job }}, and occupies a slot of "{{ $labels.executor }}"'
           description: >-
-            Its code ignores the interrupt. The section "operations" of /actuator/coordination names its thread; a thread dump says where it is.
-            Only a restart of the instance ends it.
+            Its code ignores the interrupt. The section "operations" of /actuator/coordination names its thread, and a thread dump shows where
+            it hangs. If it never returns, restart the instance.
           runbook: docs/operating.md#coordinationoperationabandoned
 
       - alert: CoordinationRollbackFailed
-        # The meter of an operation comes with its first rollback: "unless" counts what a meter begins with.
+        # The meter appears with the first rollback. increase() misses that first value, so "unless" adds it.
         expr: |
           sum by (job, name) (
             (
@@ -95,14 +160,14 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: 'An operation "{{ $labels.name }}" of {{ $labels.job }} failed, and what it had done was not undone'
+          summary: 'The rollback of an operation "{{ $labels.name }}" of {{ $labels.job }} failed'
           description: >-
-            The log of the instance has its id and the failure. Correct the cause. The rollback of a durable operation is then repeated
-            automatically. Repeat any other on /actuator/coordinationpage, or undo the work by hand.
+            The log of the instance has the id and the exception. Fix the cause. The rollback of a durable operation is retried automatically.
+            Retry any other rollback on /actuator/coordinationpage, or undo the work manually.
           runbook: docs/operating.md#coordinationrollbackfailed
 
       - alert: CoordinationRollbackStuck
-        # All instances report the same figures. Unknown operations count as stuck, and have the next alert.
+        # All instances report the same figures. Unknown operations count as stuck, and have their own alert.
         expr: max by (job) (coordination_operation_durable_stuck - coordination_operation_durable_unknown) > 0
         for: 5m
         labels:
@@ -110,8 +175,8 @@ groups:
         annotations:
           summary: '{{ $value }} durable operations of {{ $labels.job }} could not be undone, and block their ids and locks'
           description: >-
-            /actuator/coordinationpage shows each one with its problem. Correct the cause, then retry the rollback. Or undo the work by hand,
-            and mark the operation as resolved.
+            /actuator/coordinationpage shows each operation with its problem. Fix the cause, then retry the rollback. Or undo the work
+            manually, and mark the operation as resolved.
           runbook: docs/operating.md#coordinationrollbackstuck
 
       - alert: CoordinationOperationUnknown
@@ -123,9 +188,24 @@ groups:
         annotations:
           summary: '{{ $value }} durable operations of {{ $labels.job }} wait for their rollback, and no running instance can read them'
           description: >-
-            /actuator/coordinationpage names them. Start a version that has their rollback, or add their names to formerNames. Or undo the
-            work by hand, and mark them as resolved.
+            /actuator/coordinationpage lists them. Start a version that has their rollback, or add their names to formerNames. Or undo the
+            work manually, and mark them as resolved.
           runbook: docs/operating.md#coordinationoperationunknown
+
+      - alert: CoordinationTablesUnreadable
+        # These gauges are NaN while the database does not answer. NaN is the only value that is not equal to itself.
+        expr: |
+          count by (job, instance) (coordination_operation_durable_open != coordination_operation_durable_open)
+            or count by (job, instance) (coordination_messages_backlog != coordination_messages_backlog)
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.instance }} of {{ $labels.job }} cannot read the tables of durable operations or durable messages'
+          description: >-
+            "problem" in the section "durableOperations" or "durable" of /actuator/coordination has the reason. Check the database, its
+            connections and its tables. Until then, this instance cannot report stuck rollbacks, backlogs or dead letters.
+          runbook: docs/operating.md#coordinationtablesunreadable
 
   - name: coordination-jobs
     rules:
@@ -138,8 +218,8 @@ groups:
         annotations:
           summary: 'The scheduled job {{ $labels.name }} of {{ $labels.job }} is overdue'
           description: >-
-            A tick has had no run, or a run has exceeded its maximum hold. /actuator/coordinationpage shows the job and its history, and can
-            run it now. Check the store, the lock of the job, and whether the scheduler has a free thread.
+            A tick was missed, or a run has exceeded its maximum hold. /actuator/coordinationpage shows the job and its history, and can run
+            it now. Check the store, the lock of the job, and whether the scheduler has a free thread.
           runbook: docs/operating.md#coordinationjoboverdue
 
       - alert: CoordinationJobFailing
@@ -151,7 +231,7 @@ groups:
         annotations:
           summary: 'The scheduled job {{ $labels.name }} of {{ $labels.job }} has failed {{ $value }} times in a row'
           description: >-
-            /actuator/coordinationpage shows the instance and the exception of each run. The log of that instance has the stack. Correct the
+            /actuator/coordinationpage shows the instance and the exception of each run. The log of that instance has the stack trace. Fix the
             cause, then run the job on the page, or wait for its next tick.
           runbook: docs/operating.md#coordinationjobfailing
 
@@ -166,10 +246,10 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: 'The subscriber "{{ $labels.subscriber }}" of {{ $labels.job }} could not handle a message, and went on without it'
+          summary: 'The listener "{{ $labels.subscriber }}" of {{ $labels.job }} failed to handle a message, which is now a dead letter'
           description: >-
-            "deadLetters" in the section "messages" of /actuator/coordination has the message and the failure. Correct the cause, then give the
-            message again.
+            "deadLetters" in the section "messages" of /actuator/coordination has the message and the exception. Fix the cause, then redeliver
+            the message.
           runbook: docs/operating.md#coordinationmessagenothandled
 
       - alert: CoordinationDeadLettersStored
@@ -192,21 +272,21 @@ groups:
           summary: 'A message of the topic "{{ $labels.topic }}" has waited {{ $value | humanizeDuration }} for the listener "{{ $labels.listener }}" of {{ $labels.job }}'
           description: >-
             The section "durable" of /actuator/coordination names the instances that have the listener. If there is none, start one, or retire
-            the listener. Otherwise it fails, hangs or is too slow.
+            the listener. Otherwise the listener fails, hangs or is too slow.
           runbook: docs/operating.md#coordinationbacklogold
 
       - alert: CoordinationMessagesSkipped
-        # One that has just started was not given what others published before. That is no news.
+        # An instance that has just started skips earlier messages. That is expected.
         expr: |
           sum by (job, instance) (increase(coordination_messages_skipped_total[10m])) > 0
             and on (job, instance) time() - process_start_time_seconds > 900
         labels:
           severity: warning
         annotations:
-          summary: '{{ $labels.instance }} of {{ $labels.job }} was not given messages that others had published'
+          summary: '{{ $labels.instance }} of {{ $labels.job }} missed messages from other instances'
           description: >-
-            "skipped" in the section "messages" of /actuator/coordination names the sender and the messages. What this instance keeps in memory
-            may be out of date: load it anew, or restart the instance.
+            "skipped" in the section "messages" of /actuator/coordination names the sender and the messages. Data that this instance builds
+            from messages, such as caches, may be stale. Reload it, or restart the instance.
           runbook: docs/operating.md#coordinationmessagesskipped
 
       - alert: CoordinationMessagesHeldBack
@@ -214,9 +294,9 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: '{{ $labels.instance }} of {{ $labels.job }} held back messages for {{ $value | humanizeDuration }}: an earlier one did not come'
+          summary: '{{ $labels.instance }} of {{ $labels.job }} held back messages for {{ $value | humanizeDuration }} because an earlier message was missing'
           description: >-
-            "heldBack" in the section "messages" of /actuator/coordination says which message is missing and who sent it. Look at the links to that
+            "heldBack" in the section "messages" of /actuator/coordination names the missing message and its sender. Check the links to that
             instance.
           runbook: docs/operating.md#coordinationmessagesheldback
 
@@ -225,10 +305,10 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: '{{ $labels.instance }} of {{ $labels.job }} could not publish: others have not handled what it published before'
+          summary: '{{ $labels.instance }} of {{ $labels.job }} cannot publish: too many of its earlier messages are still unhandled'
           description: >-
-            coordination_messages_behind says which instance is behind. "subscribers" in the section "messages" of its /actuator/coordination
-            says whose handler is slow or fails.
+            coordination_messages_behind shows which instance is lagging. On that instance, "subscribers" in the section "messages" of
+            /actuator/coordination shows which listener is slow or fails.
           runbook: docs/operating.md#coordinationmessagesrefused
 
   - name: coordination-election
@@ -239,17 +319,17 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: 'The group "{{ $labels.group }}" of {{ $labels.job }} has no leader: its work is not done'
+          summary: 'The group "{{ $labels.group }}" of {{ $labels.job }} has no leader, so its leader-only work does not run'
           description: >-
-            The section "elections" of /actuator/coordination says who may lead and how the last election ended. Without a majority of voters, or
-            with the database or Redis out of reach, nobody can lead.
+            The section "elections" of /actuator/coordination shows the candidates and the result of the last election. An election needs the
+            store: a majority of the voters, the database or Redis.
           runbook: docs/operating.md#coordinationnoleader
 
   - name: coordination-peers
     rules:
       - alert: CoordinationPeerGone
-        # Without a link there is no round trip, and the meter says NaN: the only value that is not equal to itself.
-        # A copy that leaves takes its meters with it. One that stays registered has the next alert.
+        # Without a link the round trip is NaN, the only value that is not equal to itself.
+        # The meters of a discovered instance disappear when it leaves. If it stays registered, the next alert fires instead.
         expr: |
           count by (job, node) (coordination_peers_round_trip_seconds != coordination_peers_round_trip_seconds) > 0
             unless on (job, node) coordination_peers_unreachable > 0
@@ -257,10 +337,10 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: '{{ $labels.node }} of {{ $labels.job }} is gone: {{ $value }} of the other instances have no link to it'
+          summary: '{{ $labels.node }} of {{ $labels.job }} is unreachable: {{ $value }} other instances have no link to it'
           description: >-
-            If it does not run, start it: with one more voter down there may be no locks. If it runs, "problem" in the section "peers" of
-            /actuator/coordination of the others says why they do not reach it.
+            If it is down, start it, because the failure of another voter may stop all locks. If it is running, read "problem" in the section
+            "peers" of /actuator/coordination on the other instances.
           runbook: docs/operating.md#coordinationpeergone
 
       - alert: CoordinationCopyUnreachable
@@ -269,10 +349,10 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: '{{ $labels.node }} of {{ $labels.job }} is registered, but {{ $value }} of the other copies cannot reach it'
+          summary: '{{ $labels.node }} of {{ $labels.job }} is registered, but {{ $value }} other instances cannot reach it'
           description: >-
-            These copies share locks, but have no link for messages. The log and the health of the others have the reason. Check
-            coordination.peers.secret, the certificates, the network between the copies, and that the store carries messages.
+            These instances share locks, but have no link for messages. The log and the health of the other instances have the reason. Check
+            coordination.peers.secret, the certificates, the network, and that the store can relay messages.
           runbook: docs/operating.md#coordinationcopyunreachable
 
       - alert: CoordinationPeerSuspected
@@ -281,10 +361,10 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: '{{ $labels.instance }} of {{ $labels.job }} hears nothing of others for seconds, again and again'
+          summary: '{{ $labels.instance }} of {{ $labels.job }} repeatedly gets no heartbeats from another instance'
           description: >-
-            If several instances say so, one of those they are linked to stands still: look at its garbage collection, its share of the
-            processors, and its machine. If one alone does, it is that one, or its network.
+            If several instances report this, the instance that they suspect is pausing: check its garbage collection, its CPU limit and its
+            host. If only one instance reports it, check that instance and its network.
           runbook: docs/operating.md#coordinationpeersuspected
 
       - alert: CoordinationVoteMissing
@@ -293,10 +373,10 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: 'The vote of {{ $labels.instance }} of {{ $labels.job }} does not count: it is {{ $labels.state }}'
+          summary: 'The voter {{ $labels.instance }} of {{ $labels.job }} cannot vote: it is {{ $labels.state }}'
           description: >-
-            "superseded": a newer process has the same node id; stop one of the two. "recovering" ends by itself, a little more than
-            coordination.peers.grant after a start, or after its machine was suspended: look whether that happens again and again.
+            "superseded": a newer instance has the same node id, so stop one of the two. "recovering": the voter has just started, or its host
+            was suspended. That ends shortly after coordination.peers.grant, so check whether it happens repeatedly.
           runbook: docs/operating.md#coordinationvotemissing
 
       - alert: CoordinationLinksRefused
@@ -305,8 +385,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: '{{ $labels.instance }} of {{ $labels.job }} goes on refusing links, or what comes over them: {{ $labels.cause }}'
+          summary: '{{ $labels.instance }} of {{ $labels.job }} keeps refusing links or their messages: {{ $labels.cause }}'
           description: >-
-            The log of the instance says who it was and what was wrong. It is an instance with other settings (secret, cluster, node id, clock), or
-            somebody who has no business there.
+            The log of the instance names the remote address and the reason. It is either an instance with different settings (secret,
+            cluster, node id, clock), or an unrelated client.
           runbook: docs/operating.md#coordinationlinksrefused
