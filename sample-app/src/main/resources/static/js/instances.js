@@ -3,7 +3,7 @@ import { byId, element } from './dom.js';
 import { isoMillis, millis } from './format.js';
 
 const WORST_FIRST = ['gone', 'suspected', 'up'];
-const VOTES = { ready: 'votes', recovering: 'its vote does not count yet', superseded: 'replaced by a later process' };
+const VOTER_STATES = { ready: 'voter', recovering: 'cannot vote yet', superseded: 'replaced by a newer instance' };
 
 const cards = new Map();
 
@@ -30,10 +30,11 @@ function card(instance) {
       'li',
       { class: 'instance' },
       element('div', { class: 'instance-head' }, name, element('span', { class: 'state' })),
-      element('p', { class: 'vote' }),
-      element('p', { class: 'links' }),
-      element('p', { class: 'connections' }),
-      element('p', { class: 'leads' }),
+      element('p', { class: 'role' }),
+      element('p', { class: 'detail incarnation' }),
+      element('p', { class: 'detail terms' }),
+      element('p', { class: 'detail links' }),
+      element('p', { class: 'detail connections' }),
       element('p', { class: 'trouble' }),
     );
     cards.set(instance.name, made);
@@ -58,10 +59,11 @@ function fill(node, instance, all) {
   const peers = instance.report?.peers;
   node.dataset.state = state;
   write(node, '.state', instance.self ? `${state}, serves this page` : state);
-  write(node, '.vote', [vote(instance), process ? `incarnation ${process}` : null]);
+  write(node, '.role', [role(instance), ...ledGroups(instance).map(({ group }) => `leader of ${group}`)]);
+  write(node, '.incarnation', process ? `incarnation ${process}` : null);
   write(node, '.links', links(instance.name, peers));
   write(node, '.connections', connections(instance.name, all));
-  write(node, '.leads', leads(instance));
+  write(node, '.terms', ledGroups(instance).map(termOf));
   write(node, '.trouble', trouble(views, peers));
 }
 
@@ -72,11 +74,11 @@ const seenBy = (instance, all) =>
     .flatMap(({ name, report }) => (report?.peers?.members ?? []).map((member) => ({ ...member, by: name })))
     .filter(({ node }) => node === instance.name);
 
-function vote({ report, ready }) {
+function role({ report, ready }) {
   if (!report) {
-    return 'no answer';
+    return 'no response';
   }
-  return VOTES[report.peers?.state] ?? (ready ? 'ready' : 'getting ready');
+  return VOTER_STATES[report.peers?.state] ?? (ready ? 'ready' : 'getting ready');
 }
 
 const links = (name, peers) =>
@@ -90,11 +92,9 @@ const connections = (name, all) =>
     .filter(({ process }) => process.startsWith(`${name}/`))
     .map((connection) => `${connection.name} ${connection.state}${connection.suspected ? ', as it said last' : ''}`);
 
-/** Of which groups it is the leader, by its own account, with the term and how the last election ended. */
-const leads = ({ report }) =>
-  (report?.elections ?? [])
-    .filter(({ phase }) => phase === 'leader')
-    .map(({ group, term, last }) => `leads ${group}, term ${term}${last ? `: ${last.reason}` : ''}`);
+const ledGroups = ({ report }) => (report?.elections ?? []).filter(({ phase }) => phase === 'leader');
+
+const termOf = ({ group, term, last }) => `term ${term} of ${group}${last ? `: ${last.reason}` : ''}`;
 
 /** Why others are not linked with it, and why others do not listen to it. */
 const trouble = (views, peers) => [

@@ -86,9 +86,9 @@ function fill(row, lock) {
 
 function holder(lock, left) {
   if (!lock.token) {
-    return lock.heldBy ? `held by ${lock.heldBy}` : 'no instance that answers holds it';
+    return lock.heldBy ? `held by ${nodeId(lock.heldBy)}` : 'no instance that answers holds it';
   }
-  return `held for ${millis(isoMillis(lock.heldFor))} by ${lock.holder.process}, ${lock.holder.thread} · token ${lock.token}`
+  return `held for ${millis(isoMillis(lock.heldFor))} by ${nodeId(lock.holder.process)}, ${lock.holder.thread} · token ${lock.token}`
     + ` · lease: ${millis(left)} left`;
 }
 
@@ -102,7 +102,7 @@ function drawHistory(history) {
       {},
       element('td', {}, title(lease)),
       element('td', { class: 'mono', title: lease.token }, shortToken(lease.token)),
-      element('td', { title: `${lease.holder.process}, ${lease.holder.thread}` }, lease.holder.process.split('/')[0]),
+      element('td', { title: lease.holder.thread }, nodeId(lease.holder.process)),
       element('td', {}, millis(isoMillis(lease.heldFor))),
       element('td', { class: lease.end === 'released' ? '' : 'lost' }, lease.end),
     ),
@@ -112,6 +112,8 @@ function drawHistory(history) {
   );
 }
 
+/** Drops the incarnation from a process id such as box-a/17. */
+const nodeId = (process) => process.split('/')[0];
 const ended = ({ since, heldFor }) => Date.parse(since) + isoMillis(heldFor);
 const say = (text) => (byId('locks-news').textContent = text);
 /** Tokens of different locks may be the same. */

@@ -33,6 +33,7 @@ class ColourTests {
         page.colours(scheme);
         try (var busy = new BusyEvening(new BoxOfficeApi(http), locks, operations)) {
             busy.awaitOn(page);
+            page.click("#details");
 
             List<Map<String, Object>> texts = page.run("colours.js", "showWhatIsRare(); return texts()");
             assertThat(texts)

@@ -30,6 +30,7 @@ class InstancesOnThePageTests {
 
     @Test
     void theProcessAndTheLinksOfEachAreSeen(Page page) {
+        page.click("#details");
         JsonNode ofBoxB = trio.get("box-a", "/actuator/coordination")
                 .path("peers")
                 .path("members")
@@ -38,8 +39,7 @@ class InstancesOnThePageTests {
 
         page.soon().untilAsserted(() -> {
             String process = ofBoxB.path("process").asString();
-            assertThat(page.text("#instances :nth-child(2) .vote"))
-                    .isEqualTo("votes · incarnation " + process.substring("box-b/".length()));
+            assertThat(page.text("#instances :nth-child(2) .incarnation")).isEqualTo("incarnation " + process.substring("box-b/".length()));
             assertThat(page.text("#instances :nth-child(2) .links"))
                     .matches("to box-a [\\d.]+ m?s · to box-c [\\d.]+ m?s");
             assertThat(page.find("#instances .trouble").isDisplayed()).isFalse();
@@ -47,20 +47,25 @@ class InstancesOnThePageTests {
     }
 
     @Test
-    void theLeaderIsSeenWithItsTermAndWhyItWon(Page page) {
-        page.soon().untilAsserted(() -> {
-            List<String> leading = page.script("""
-                    return [...document.querySelectorAll('#instances .leads')].map((line) => line.innerText).filter(Boolean);
-                    """);
-            assertThat(leading)
-                    .singleElement()
-                    .asString()
-                    .matches("leads expiry, term \\d+: (it was the only candidate|of those with priority 0 .*)");
-        });
+    void hidesIncarnationsAndTermsUntilRequested(Page page) {
+        try (var held = new HeldSeat(locks("box-b"), new BoxOfficeApi(http).seatOfTheEvening(82), 0)) {
+            page.soon().untilAsserted(() -> {
+                assertThat(page.text("#instances")).containsOnlyOnce("leader of expiry");
+                assertThat(page.lock(held.title())).contains("by box-b");
+            });
+
+            assertThat(page.text("body")).doesNotContainPattern("incarnation|term \\d|box-[abc]/\\d");
+        }
+
+        page.click("#details");
+
+        page.soon().untilAsserted(() -> assertThat(page.text("#instances")).containsPattern("incarnation \\d+").containsPattern("term \\d+ of expiry: \\w+"));
     }
 
     @Test
     void theConnectionsOfEachAreSeen(Page page) {
+        page.click("#details");
+
         page.soon().untilAsserted(() -> {
             for (int i = 1; i <= 3; i++) {
                 assertThat(page.text("#instances :nth-child(" + i + ") .connections"))
@@ -71,6 +76,7 @@ class InstancesOnThePageTests {
 
     @Test
     void anInstanceThatIsGoneIsSeenWithTheReason(Page page) {
+        page.click("#details");
         pretend(page, """
                 for (const { report } of all) {
                   Object.assign(report.peers.members.find(({ node }) => node === 'box-c') ?? {}, { state: 'gone', problem: 'no way' });
@@ -79,7 +85,7 @@ class InstancesOnThePageTests {
 
         page.soon().untilAsserted(() -> {
             assertThat(states(page)).containsExactly("box-a up, serves this page", "box-b up", "box-c gone");
-            assertThat(page.text("#instances :nth-child(3) .vote")).startsWith("no answer · incarnation ");
+            assertThat(page.text("#instances :nth-child(3) .role")).isEqualTo("no response");
             assertThat(page.text("#instances :nth-child(3) .trouble"))
                     .isEqualTo("seen from box-a: no way · seen from box-b: no way");
             assertThat(page.text("#instances :first-child .links")).endsWith(" · to box-c gone");
@@ -95,7 +101,7 @@ class InstancesOnThePageTests {
         pretend(page, "all[0].ready = false; all[0].report.peers.state = 'recovering';");
 
         page.soon().untilAsserted(() -> {
-            assertThat(page.text("#instances :first-child .vote")).startsWith("its vote does not count yet");
+            assertThat(page.text("#instances :first-child .role")).startsWith("cannot vote yet");
             assertThat(page.text("#rush-hint")).contains("Locks work in a moment");
             assertThat(page.count(NEED_A_LOCK + "[aria-disabled=true]")).isEqualTo(3);
         });
@@ -107,7 +113,7 @@ class InstancesOnThePageTests {
 
         page.soon().untilAsserted(() -> {
             assertThat(states(page)).containsExactly("box-a up, serves this page", "box-b up", "box-c gone");
-            assertThat(page.text("#instances :nth-child(2) .vote")).isEqualTo("ready");
+            assertThat(page.text("#instances :nth-child(2) .role")).startsWith("ready");
         });
     }
 
@@ -128,7 +134,7 @@ class InstancesOnThePageTests {
             held.addWaiting(locks("box-c"), 2);
             page.soon()
                     .untilAsserted(() -> assertThat(page.lock(held.title()))
-                            .contains("3 waiting", "by box-b/", "1 at box-b, 2 at box-c"));
+                            .contains("3 waiting", "by box-b,", "1 at box-b, 2 at box-c"));
             assertThat(page.count("#evening #seat-" + seat + ".locked")).isEqualTo(1);
         }
     }

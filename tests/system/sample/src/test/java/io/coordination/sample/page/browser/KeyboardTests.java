@@ -2,8 +2,6 @@ package io.coordination.sample.page.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coordination.lock.DistributedLockManager;
-import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.sample.instance.Instances;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,12 +23,6 @@ class KeyboardTests {
     RestTestClient http;
 
     @Autowired
-    DistributedLockManager locks;
-
-    @Autowired
-    AtomicOperationExecutor operations;
-
-    @Autowired
     Instances instances;
 
     BoxOfficeApi api;
@@ -45,22 +37,10 @@ class KeyboardTests {
     void theTabKeyReachesEverythingInOrderAndShowsWhereItIs(String scheme, Page page) {
         page.colours(scheme);
 
-        assertThat(stops(page)).isEqualTo(stopsOfTheWidePage());
+        assertThat(stops(page)).isEqualTo(expectedStops());
         // No button, input or link was forgotten; of the seats one is a stop, and arrow keys lead to the others
         assertThat(page.<List<String>>run("focus.js", "return targets()"))
-                .containsExactlyInAnyOrderElementsOf(stopsOfTheWidePage());
-    }
-
-    @Test
-    void onAPhoneTheTablesThatScrollAreReachedAsWell(Page page) {
-        page.size(360, 740);
-        try (var busy = new BusyEvening(api, locks, operations)) {
-            busy.awaitOn(page);
-            List<String> expected = new ArrayList<>(stopsOfTheWidePage());
-            expected.addAll(expected.indexOf("#hold") + 1, List.of("div.scroll", "div.scroll"));
-
-            assertThat(stops(page)).isEqualTo(expected);
-        }
+                .containsExactlyInAnyOrderElementsOf(expectedStops());
     }
 
     @Test
@@ -83,7 +63,8 @@ class KeyboardTests {
 
     @Test
     void enterAndSpaceStartARushAndTheFocusStays(Page page) {
-        page.press(Keys.TAB, Keys.TAB, Keys.TAB, Keys.TAB, "8", Keys.TAB, "6", Keys.TAB);
+        page.script("document.getElementById('details').focus()");
+        page.press(Keys.TAB, "8", Keys.TAB, "6", Keys.TAB);
         page.whenUsable("#without-lock .action", () -> page.press(Keys.ENTER));
         awaitRush(page, "WITHOUT_LOCK", "#without-lock");
 
@@ -125,11 +106,13 @@ class KeyboardTests {
         page.soon().untilAsserted(() -> assertThat(page.text("#choice")).isEqualTo("Seat B1 is free again."));
     }
 
-    private List<String> stopsOfTheWidePage() {
+    private List<String> expectedStops() {
         return List.of(
                 "a[href='#rushes']",
+                "#dashboard",
                 page("box-b"),
                 page("box-c"),
+                "#details",
                 "#buyers",
                 "#seats",
                 "#without-lock button.action",

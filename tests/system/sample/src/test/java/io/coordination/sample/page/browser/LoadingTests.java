@@ -36,6 +36,16 @@ class LoadingTests {
                         "/api/shows/evening/books");
     }
 
+    @Test
+    void linksToTheStarterPage(Page page) {
+        page.click("#dashboard");
+
+        page.soon().untilAsserted(() -> {
+            assertThat(page.<String>script("return location.pathname")).isEqualTo("/actuator/coordinationpage");
+            assertThat(page.text("body")).contains("box-a", "box-b", "box-c");
+        });
+    }
+
     /** Without this the silence of the browser at the end of every other test would prove nothing. */
     @Test
     void whatGoesWrongInTheBrowserIsSeen(Page page) {

@@ -24,16 +24,17 @@ class PhoneTests {
     AtomicOperationExecutor operations;
 
     @ParameterizedTest
-    @ValueSource(ints = {320, 360})
-    void nothingIsWiderThanThePhone(int width, Page page) {
+    @ValueSource(ints = {320, 390})
+    void nothingIsCutOff(int width, Page page) {
         page.size(width, 740);
         try (var busy = new BusyEvening(new BoxOfficeApi(http), locks, operations)) {
             busy.awaitOn(page);
+            page.click("#details");
 
             List<Long> widths = page.script(
                     "const { clientWidth, scrollWidth } = document.documentElement; return [clientWidth, scrollWidth]");
             assertThat(widths).containsExactly((long) width, (long) width);
-            assertThat(page.<List<String>>run("reach.js", "return beyondTheEdge()"))
+            assertThat(page.<List<String>>run("reach.js", "return overflowing()"))
                     .isEmpty();
         }
     }

@@ -51,6 +51,21 @@ class RushOnThePageTests {
     }
 
     @Test
+    void seatsAreVisibleOnALaptopWithoutScrolling(Page page) {
+        page.size(1366, 800);
+        api.post("/api/rush?locked=false&buyers=2&seats=72");
+        api.post("/api/rush?locked=true&buyers=2&seats=72");
+
+        page.soon().until(() -> page.count(".ticket .seat:not([data-status=FREE])") == 2 * 72);
+
+        Number lowestSeat = page.script("""
+                const seats = [...document.querySelectorAll('.ticket .seat')];
+                return scrollY + Math.max(...seats.map((seat) => seat.getBoundingClientRect().bottom));
+                """);
+        assertThat(lowestSeat.doubleValue()).isLessThanOrEqualTo(800);
+    }
+
+    @Test
     void aCrowdThatIsTooLargeIsNotLetIn(Page page) {
         JsonNode before = api.get("/api/rushes");
         page.enter("#buyers", "501");

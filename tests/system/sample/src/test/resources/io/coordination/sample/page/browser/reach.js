@@ -1,16 +1,21 @@
 /** What can be pressed, filled in or followed. */
 const targets = () => [...document.querySelectorAll('button, input, select, a[href]')].filter((node) => node.checkVisibility());
 
-/**
- * What is not wholly within the width of the window, also where something around it cuts it off: but for what scrolls, and
- * what waits outside for those who use keys or ears.
- */
-function beyondTheEdge() {
+/** The elements that extend beyond the window, or beyond the card that contains them. */
+function overflowing() {
   return [...document.body.querySelectorAll('*')]
-    .filter((node) => node.checkVisibility() && !node.closest('.scroll table, .skip, .visually-hidden'))
-    .filter((node) => node.getBoundingClientRect().left < 0 || node.getBoundingClientRect().right > innerWidth)
+    .filter((node) => node.checkVisibility() && !node.closest('.skip, .visually-hidden'))
+    .filter((node) => exceeds(node, node.parentElement.closest('.panel, .ticket, .instance, .meters')) || scrolls(node))
     .map(name);
 }
+
+function exceeds(node, card) {
+  const { left, right } = node.getBoundingClientRect();
+  const bounds = card?.getBoundingClientRect() ?? { left: 0, right: innerWidth };
+  return left < bounds.left || right > bounds.right;
+}
+
+const scrolls = (node) => getComputedStyle(node).overflowX === 'auto' && node.scrollWidth > node.clientWidth;
 
 /**
  * The targets that a finger misses: covered by something else, or smaller than 24 by 24 pixels with another one closer
