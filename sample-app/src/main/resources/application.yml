@@ -1,4 +1,4 @@
-# Three instances, each with the name that it was started with: see BoxOffice.
+# BoxOffice sets the property "box" to the name of each instance.
 box-office:
   self: ${box}
   # Whether a request from this machine may halt an instance in the middle of a purchase: see the README.
@@ -7,7 +7,7 @@ box-office:
     box-a: 8080
     box-b: 8081
     box-c: 8082
-  # Where browsers and buyers find them.
+  # The base URL of each instance.
   addresses:
     box-a: http://localhost:${box-office.ports.box-a}
     box-b: http://localhost:${box-office.ports.box-b}
@@ -16,19 +16,19 @@ box-office:
 coordination:
   node-id: ${box}
   websocket:
-    # Seats change colour in the browsers of all instances.
+    # Seat changes reach the browsers of all instances.
     span-instances: true
   locks:
-    # A buyer gives up after this time and is told that the seat is busy.
+    # After this time, the buyer gets the response that the seat is busy.
     wait-at-most: 15s
   election:
     groups:
-      # The leader deletes the stories of old purchases.
+      # The leader deletes the timelines of old purchases.
       expiry:
         lease: 2s
   operations:
-    # Purchases of different seats run side by side, those of one seat one after the other: a key keeps them apart. As many as there are
-    # connections to the database, and then some that wait for a card company or a lock.
+    # Purchases of different seats run in parallel, while the key serializes those of one seat. This exceeds the pool
+    # size, because some purchases wait for the payment provider or a lock.
     concurrency: 32
     durable:
       # Another instance undoes the purchase of a dead instance after this time. Half the default, so that a visitor need not wait long.
@@ -38,11 +38,11 @@ spring:
   application:
     name: box-office
   datasource:
-    # In memory, and the same for all instances in this JVM: each start opens an empty house.
+    # An in-memory database that all instances in this JVM share. Each start resets the seats.
     url: jdbc:h2:mem:box-office;DB_CLOSE_DELAY=-1
     hikari:
-      # Every transaction of a rush gets a connection at once; with few connections the pool itself would keep buyers apart. A third of
-      # the buyers come to each instance, and PostgreSQL has 100 connections for all.
+      # Large enough for a third of a rush, because a small pool would serialize the buyers and hide the race. Three
+      # such pools fit into PostgreSQL's default of 100 connections.
       maximum-pool-size: 24
       minimum-idle: 2
   data:
@@ -62,12 +62,12 @@ spring:
           no-cache: true
 
 server:
-  # Instances tells what is wrong with a name that has no port.
+  # For an unknown name, the fallback lets the record Instances report a clear error.
   port: ${box-office.ports.${box}:0}
   shutdown: graceful
   tomcat:
     threads:
-      # More than the 64 buyers of a rush, should they all come to one instance: the page is served while they wait for the lock.
+      # More than the 64 concurrent requests of a rush, so that the page stays responsive while they wait for the lock.
       max: 96
 
 logging:
@@ -78,7 +78,7 @@ logging:
 management:
   health:
     redis:
-      # Only the profile redis has one.
+      # Only the profile "redis" uses Redis.
       enabled: false
   endpoints:
     web:
@@ -86,7 +86,7 @@ management:
         include: health, info, metrics, prometheus, coordination, coordinationpage
 
 ---
-# The instances are listed, unless they are copies that find each other in the store.
+# The instances use a member list, unless the profile "copy" lets them discover each other through the store.
 spring:
   config:
     activate:
@@ -94,21 +94,21 @@ spring:
 
 coordination:
   peers:
-    # Where they find each other. A lock is held by whoever has two of the three votes.
+    # The voters. A lock is granted with two of the three votes.
     members:
       box-a: ws://127.0.0.1:8090
       box-b: ws://127.0.0.1:8091
       box-c: ws://127.0.0.1:8092
-    # A secret that everybody can read protects nothing. It does here, where all instances listen on this machine only: they show it
-    # to each other, and nobody else can reach them. Yours comes from the environment or a vault.
+    # A published secret is acceptable only here, because the instances listen on loopback. In production, take the
+    # secret from the environment or a vault.
     address: 127.0.0.1
-    secret: everybody knows this one, it is for the demo on loopback
-    # How long a vote lasts: so long a seat stays locked after the instance that holds it died, and so long nobody gets a lock after all
-    # instances have started anew. A lease of a living holder is renewed for as long as needed.
+    secret: a public secret, only for the demo on loopback
+    # How long a vote is valid. A seat stays locked for this time after its holder dies, and no lock is granted for
+    # this time after all instances restart. A running holder renews its lease as long as needed.
     grant: 2s
 
 ---
-# One instance a process: the database is another one, see the README.
+# One process for each instance. The database runs in another process: see the README.
 spring:
   config:
     activate:
@@ -119,7 +119,7 @@ spring:
 
 coordination:
   jdbc:
-    # By default the tables of the starter are created in embedded databases only.
+    # By default, the starter creates its tables only in embedded databases.
     initialize-schema: always
 
 ---
@@ -137,7 +137,7 @@ coordination:
     initialize-schema: always
 
 ---
-# The database decides who has a lock, and no instance votes.
+# The database is the lock store, so the instances do not vote.
 spring:
   config:
     activate:
@@ -149,7 +149,7 @@ coordination:
     initialize-schema: always
 
 ---
-# A Redis does, at SPRING_DATA_REDIS_HOST and SPRING_DATA_REDIS_PORT, by default on this machine.
+# Redis is the lock store. SPRING_DATA_REDIS_HOST and SPRING_DATA_REDIS_PORT override the default, localhost:6379.
 spring:
   config:
     activate:

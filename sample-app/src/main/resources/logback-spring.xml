@@ -1,6 +1,6 @@
-<!-- As Spring Boot has it, and "instance" for logging.pattern in application.yml -->
+<!-- Spring Boot's defaults, plus the conversion word "instance" for logging.pattern in application.yml -->
 <configuration>
-    <conversionRule conversionWord="instance" class="io.coordination.sample.SpeakingInstance"/>
+    <conversionRule conversionWord="instance" class="io.coordination.sample.InstanceNameConverter"/>
     <include resource="org/springframework/boot/logging/logback/defaults.xml"/>
     <include resource="org/springframework/boot/logging/logback/console-appender.xml"/>
     <root level="INFO">

@@ -1,7 +1,7 @@
-/** An answer other than success, in the server's words. */
+/** An error response. The message comes from the server. */
 export class Refused extends Error {}
 
-const PATIENCE = 5000;
+const TIMEOUT_MILLIS = 5000;
 
 async function request(path, options) {
   const response = await fetch(path, { headers: { Accept: 'application/json' }, ...options });
@@ -16,16 +16,16 @@ async function send(path, options) {
   return body;
 }
 
-const read = (path) => send(path, { signal: AbortSignal.timeout(PATIENCE) });
+const read = (path) => send(path, { signal: AbortSignal.timeout(TIMEOUT_MILLIS) });
 const write = (path, query, method = 'POST') => send(`${path}?${new URLSearchParams(query)}`, { method });
 
 export const rushes = () => read('api/rushes');
 export const show = (id) => read(`api/shows/${id}`);
 export const books = () => read('api/shows/evening/books');
 export const news = () => read('api/news');
-export const story = (path) => read(path);
+export const timeline = (path) => read(path);
 export const instances = () => read('api/instances');
-export const crashOffer = () => read('api/demo/crash');
+export const crashButtonState = () => read('api/demo/crash');
 export const meter = (name) => read(`actuator/metrics/${name}?tag=name:seat`);
 
 export const rush = (locked, buyers, seats) => write('api/rush', { locked, buyers, seats });
@@ -33,12 +33,12 @@ export const hold = (seconds) => write('api/demo/hold', { seconds });
 export const reserve = (seat, buyer) => write(`api/seats/${seat}/reservation`, { buyer });
 export const release = (seat, buyer) => write(`api/seats/${seat}/reservation`, { buyer }, 'DELETE');
 
-export const buy = (seat, buyer, trouble) => purchase(`api/seats/${seat}/purchase`, { buyer, trouble });
+export const buy = (seat, buyer, fault) => purchase(`api/seats/${seat}/purchase`, { buyer, fault });
 export const buyAndCrash = (seat, buyer) => purchase('api/demo/crash', { seat, buyer });
 
-/** Resolves also if the purchase failed: to the words for the buyer if there are any, and to where its story is told. */
+/** Resolves even if the purchase fails: to the error message, if any, and the path of the purchase's timeline. */
 async function purchase(path, query) {
   const { response, body } = await request(`${path}?${new URLSearchParams(query)}`, { method: 'POST' });
   const problem = response.ok ? null : (body.detail ?? `${response.status} from the box office`);
-  return { problem, story: response.headers.get('Location')?.replace(/^\//, '') };
+  return { problem, timeline: response.headers.get('Location')?.replace(/^\//, '') };
 }

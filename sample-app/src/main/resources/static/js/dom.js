@@ -1,28 +1,25 @@
-/** An element with properties and children; strings become text, never markup. */
+/** Creates an element with properties and children. Strings become text, never markup. */
 export function element(tag, properties = {}, ...children) {
-  const made = document.createElement(tag);
+  const node = document.createElement(tag);
   for (const [name, value] of Object.entries(properties)) {
     if (name === 'class') {
-      made.className = value;
-    } else if (name in made) {
-      made[name] = value;
+      node.className = value;
+    } else if (name in node) {
+      node[name] = value;
     } else {
-      made.setAttribute(name, value);
+      node.setAttribute(name, value);
     }
   }
-  made.append(...children);
-  return made;
+  node.append(...children);
+  return node;
 }
 
 /** A term and its value, for a <dl>. */
 export const fact = (term, value, className = '') =>
   element('div', { class: className }, element('dt', {}, term), element('dd', {}, value));
 
-/**
- * Makes a button usable or not. One that is not stays where keys find it, and keeps the focus: whoever pressed it can go on
- * from there.
- */
-export const enable = (button, usable) => button.setAttribute('aria-disabled', `${!usable}`);
+/** Enables or disables a button. It uses aria-disabled, so that a disabled button keeps the keyboard focus. */
+export const enable = (button, enabled) => button.setAttribute('aria-disabled', `${!enabled}`);
 
 export const onPress = (button, action) =>
   button.addEventListener('click', () => button.getAttribute('aria-disabled') === 'true' || action());

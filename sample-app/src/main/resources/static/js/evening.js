@@ -1,6 +1,6 @@
 import * as api from './api.js';
 import { byId, element, enable, onPress } from './dom.js';
-import { layOut, mark, name, standing } from './house.js';
+import { layOut, mark, name, statusLabel } from './house.js';
 import * as purchase from './purchase.js';
 
 const MOVES = { ArrowLeft: -1, ArrowRight: 1, ArrowUp: -12, ArrowDown: 12 };
@@ -15,29 +15,29 @@ let seats = [];
 let chosen = null;
 let mayCrash = false;
 
-export function start(soon) {
+export function start(redraw) {
   byId('buyer').value = `guest ${100 + Math.floor(Math.random() * 900)}`;
   byId('evening').addEventListener('keydown', move);
   for (const [id, action] of Object.entries(ACTIONS)) {
-    onPress(byId(id), () => act(action, soon));
+    onPress(byId(id), () => act(action, redraw));
   }
   listen();
 }
 
-/** Colours a seat as soon as any instance has changed it. The next refresh makes up for a lost frame. */
+/** Updates a seat as soon as any instance changes it. The next refresh corrects a lost frame. */
 function listen() {
   const client = new StompJs.Client({ brokerURL: new URL('stomp', location).href.replace(/^http/, 'ws') });
   client.onConnect = () => client.subscribe('/topic/seats', ({ body }) => {
-    const { seatId, what } = JSON.parse(body);
+    const { seatId, change } = JSON.parse(body);
     const seat = seats.find(({ id }) => id === seatId);
     if (seat) {
-      mark(byId(`seat-${seatId}`), { status: what === 'FREE_AGAIN' ? 'FREE' : what });
+      mark(byId(`seat-${seatId}`), { status: change === 'FREE_AGAIN' ? 'FREE' : change });
     }
   });
   client.activate();
 }
 
-/** Draws the seats of this evening; the locked ones are marked. */
+/** Draws this evening's seats, and marks the locked ones. */
 export async function refresh(lockedSeats) {
   ({ seats } = await api.show('evening'));
   if (byId('evening').childElementCount === 0) {
@@ -49,18 +49,18 @@ export async function refresh(lockedSeats) {
     const node = byId(`seat-${seat.id}`);
     const locked = lockedSeats.has(`${seat.id}`);
     mark(node, seat).classList.toggle('locked', locked);
-    node.setAttribute('aria-label', `Seat ${name(seat)}, ${standing(seat)}${locked ? ', locked now' : ''}`);
+    node.setAttribute('aria-label', `Seat ${name(seat)}, ${statusLabel(seat)}${locked ? ', locked now' : ''}`);
   }
-  await offerCrash();
+  await refreshCrashButton();
   enableActions();
 }
 
-/** Says which instance the crash button halts, or why the button is disabled. */
-async function offerCrash() {
-  const { instance, refusal } = await api.crashOffer();
+/** Shows which instance the crash button halts, or why the button is disabled. */
+async function refreshCrashButton() {
+  const { instance, refusal } = await api.crashButtonState();
   mayCrash = !refusal;
   byId('crash-hint').textContent =
-    refusal ?? `The purchase goes to ${instance}, whose process then halts. Another instance pays you back and frees the seat.`;
+    refusal ?? `The purchase goes to ${instance}, whose process then halts. Another instance refunds the charge and frees the seat.`;
 }
 
 function button(seat) {
@@ -68,7 +68,7 @@ function button(seat) {
   node.tabIndex = seat === seats[0] ? 0 : -1;
   node.ariaPressed = 'false';
   node.addEventListener('click', () => choose(seat.id));
-  node.addEventListener('focus', () => onlyTabStop(node));
+  node.addEventListener('focus', () => makeTabStop(node));
   return node;
 }
 
@@ -78,35 +78,35 @@ function choose(id) {
     byId(`seat-${seat.id}`).ariaPressed = `${seat.id === id}`;
   }
   const seat = chosenSeat();
-  say(`Seat ${name(seat)} is ${standing(seat)}.`);
+  showStatus(`Seat ${name(seat)} is ${statusLabel(seat)}.`);
   enableActions();
 }
 
-async function act({ send, done }, soon) {
+async function act({ send, done }, redraw) {
   if (!byId('buyer').reportValidity()) {
     return;
   }
   const seat = chosenSeat();
-  say(`Seat ${name(seat)}: one moment, whoever has its lock goes first.`);
+  showStatus(`Seat ${name(seat)}: waiting for its lock…`);
   try {
     await send(seat, byId('buyer').value);
-    say(`Seat ${name(seat)} ${done}.`);
+    showStatus(`Seat ${name(seat)} ${done}.`);
   } catch (problem) {
-    say(problem instanceof api.Refused ? problem.message : 'The box office did not answer. Try again.');
+    showStatus(problem instanceof api.Refused ? problem.message : 'The box office did not respond. Try again.');
   }
-  soon();
+  redraw();
 }
 
 function move(event) {
-  const at = seats.findIndex(({ id }) => event.target.id === `seat-${id}`);
-  const to = seats[at + MOVES[event.key]];
-  if (at >= 0 && to) {
+  const index = seats.findIndex(({ id }) => event.target.id === `seat-${id}`);
+  const next = seats[index + MOVES[event.key]];
+  if (index >= 0 && next) {
     event.preventDefault();
-    byId(`seat-${to.id}`).focus();
+    byId(`seat-${next.id}`).focus();
   }
 }
 
-function onlyTabStop(node) {
+function makeTabStop(node) {
   for (const seat of seats) {
     byId(`seat-${seat.id}`).tabIndex = -1;
   }
@@ -123,4 +123,4 @@ function enableActions() {
 }
 
 const chosenSeat = () => seats.find(({ id }) => id === chosen);
-const say = (text) => (byId('choice').textContent = text);
+const showStatus = (text) => (byId('choice').textContent = text);

@@ -16,5 +16,5 @@ export function isoMillis(text) {
 
 export const plural = (value, one, many = `${one}s`) => `${count(value)} ${value === 1 ? one : many}`;
 
-/** The end of a token: the front is the same for all of one day. */
+/** The last digits of a token. The leading digits rarely change. */
 export const shortToken = (token) => (token.length > 9 ? `…${token.slice(-9)}` : token);

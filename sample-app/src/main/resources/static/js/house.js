@@ -1,11 +1,11 @@
 import { element } from './dom.js';
 
-const WORDS = { FREE: 'free', RESERVED: 'reserved', SOLD: 'sold', SOLD_TWICE: 'sold more than once' };
+const STATUS_LABELS = { FREE: 'free', RESERVED: 'reserved', SOLD: 'sold', SOLD_TWICE: 'sold more than once' };
 
 export const name = (seat) => `${seat.row}${seat.number}`;
-export const standing = (seat) => WORDS[seat.status];
+export const statusLabel = (seat) => STATUS_LABELS[seat.status];
 
-/** The seats of a show, row by row; what a seat looks like is up to the caller. */
+/** Lays out the seats row by row. The function `paint` creates the element of a seat. */
 export function layOut(house, seats, paint) {
   const rows = byRow(seats);
   house.replaceChildren(
@@ -13,12 +13,12 @@ export function layOut(house, seats, paint) {
     ...[...rows].map(([row, places]) => {
       const line = places.map(paint);
       line.splice(6, 0, element('span'));
-      return element('div', { class: 'row' }, label(row), ...line, ...missing(places), label(row));
+      return element('div', { class: 'row' }, label(row), ...line, ...emptyCells(places), label(row));
     }),
   );
 }
 
-/** The seats of a show, as many to a line as there is room for. */
+/** Lays out the seats compactly, with as many in a line as fit. */
 export function pack(house, seats, paint) {
   house.replaceChildren(element('div', { class: 'packed' }, ...seats.map(paint)));
 }
@@ -29,7 +29,7 @@ export function mark(node, seat) {
 }
 
 const label = (row) => element('span', { class: 'row-name', ariaHidden: 'true' }, row);
-const missing = (places) => Array.from({ length: 12 - places.length }, () => element('span'));
+const emptyCells = (places) => Array.from({ length: 12 - places.length }, () => element('span'));
 
 function byRow(seats) {
   const rows = new Map();

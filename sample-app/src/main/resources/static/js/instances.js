@@ -7,7 +7,7 @@ const VOTER_STATES = { ready: 'voter', recovering: 'cannot vote yet', superseded
 
 const cards = new Map();
 
-/** Draws the instances. Resolves to what they answered, the one that serves this page among them. */
+/** Draws the instances. Resolves to all their reports, and the report of the instance that serves this page. */
 export async function refresh() {
   const all = await api.instances();
   const self = all.find((instance) => instance.self);
@@ -20,13 +20,13 @@ export async function refresh() {
   return { all, self };
 }
 
-/** Cards stay where they are: a link that has the focus keeps it. */
+/** Reuses existing cards, so that a focused link keeps the focus. */
 function card(instance) {
   if (!cards.has(instance.name)) {
     const name = instance.self
       ? element('b', {}, instance.name)
-      : element('a', { href: fromHere(instance.address) }, instance.name);
-    const made = element(
+      : element('a', { href: withCurrentHost(instance.address) }, instance.name);
+    const node = element(
       'li',
       { class: 'instance' },
       element('div', { class: 'instance-head' }, name, element('span', { class: 'state' })),
@@ -35,16 +35,16 @@ function card(instance) {
       element('p', { class: 'detail terms' }),
       element('p', { class: 'detail links' }),
       element('p', { class: 'detail connections' }),
-      element('p', { class: 'trouble' }),
+      element('p', { class: 'problems' }),
     );
-    cards.set(instance.name, made);
-    byId('instances').append(made);
+    cards.set(instance.name, node);
+    byId('instances').append(node);
   }
   return cards.get(instance.name);
 }
 
-/** Whoever came here by another name of this machine finds the others by the same one. */
-function fromHere(address) {
+/** Replaces localhost with the host name by which the browser reached this machine. */
+function withCurrentHost(address) {
   const url = new URL(address);
   if (url.hostname === 'localhost') {
     url.hostname = location.hostname;
@@ -64,10 +64,10 @@ function fill(node, instance, all) {
   write(node, '.links', links(instance.name, peers));
   write(node, '.connections', connections(instance.name, all));
   write(node, '.terms', ledGroups(instance).map(termOf));
-  write(node, '.trouble', trouble(views, peers));
+  write(node, '.problems', problems(views, peers));
 }
 
-/** What the other instances say of this one. */
+/** The state of this instance as each other instance reports it. */
 const seenBy = (instance, all) =>
   all
     .filter(({ name }) => name !== instance.name)
@@ -78,7 +78,7 @@ function role({ report, ready }) {
   if (!report) {
     return 'no response';
   }
-  return VOTER_STATES[report.peers?.state] ?? (ready ? 'ready' : 'getting ready');
+  return VOTER_STATES[report.peers?.state] ?? (ready ? 'ready' : 'starting');
 }
 
 const links = (name, peers) =>
@@ -86,20 +86,20 @@ const links = (name, peers) =>
     .filter(({ node }) => node !== name)
     .map(({ node, state, roundTrip }) => `to ${node} ${roundTrip && state === 'up' ? millis(isoMillis(roundTrip)) : state}`);
 
-/** How its connections stand, as the instance that serves this page has heard. */
+/** The connection states of an instance, as known to the instance that serves this page. */
 const connections = (name, all) =>
   (all.find(({ self }) => self).report?.connections ?? [])
     .filter(({ process }) => process.startsWith(`${name}/`))
-    .map((connection) => `${connection.name} ${connection.state}${connection.suspected ? ', as it said last' : ''}`);
+    .map((connection) => `${connection.name} ${connection.state}${connection.suspected ? ' (last known)' : ''}`);
 
 const ledGroups = ({ report }) => (report?.elections ?? []).filter(({ phase }) => phase === 'leader');
 
 const termOf = ({ group, term, last }) => `term ${term} of ${group}${last ? `: ${last.reason}` : ''}`;
 
-/** Why others are not linked with it, and why others do not listen to it. */
-const trouble = (views, peers) => [
+/** The reasons why other instances have no link to this instance, or refuse its requests. */
+const problems = (views, peers) => [
   ...views.map(({ by, problem }) => (problem ? `seen from ${by}: ${problem}` : null)),
-  ...Object.entries(peers?.refusals ?? {}).map(([node, words]) => `refused by ${node}: ${words}`),
+  ...Object.entries(peers?.refusals ?? {}).map(([node, reason]) => `refused by ${node}: ${reason}`),
 ];
 
 function write(node, css, text) {

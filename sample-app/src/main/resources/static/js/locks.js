@@ -2,45 +2,45 @@ import * as api from './api.js';
 import { byId, element, enable, onPress } from './dom.js';
 import { isoMillis, millis, shortToken } from './format.js';
 
-/** The most that was seen left of each lease: a full bar. */
-const fullest = new Map();
+/** The longest remaining time seen for each lease, which is drawn as a full bar. */
+const maxRemaining = new Map();
 let rows = new Map();
 let pending = false;
 
-export function start(soon) {
+export function start(redraw) {
   onPress(byId('hold'), async () => {
     enable(byId('hold'), false);
     pending = true;
     try {
       const { waiting } = await api.hold(10);
-      say(`A seat’s lock is taken for 10 s; ${waiting} wait for it and hold it for 1 s each.`);
+      showStatus(`A seat’s lock is held for 10 s. Then ${waiting} waiters hold it for 1 s each.`);
     } catch (problem) {
-      say(problem instanceof api.Refused ? problem.message : 'The box office did not answer. Try again.');
+      showStatus(problem instanceof api.Refused ? problem.message : 'The box office did not respond. Try again.');
     }
     pending = false;
-    soon();
+    redraw();
   });
 }
 
-/** Draws what all instances hold and wait for, and what ended. Returns the keys of the seats that are locked now. */
+/** Draws the held, awaited and released locks of all instances. Returns the keys of the locked seats. */
 export function draw(instances, ready) {
   const reports = instances.map(({ report }) => report).filter(Boolean);
-  const locks = wanted(reports);
+  const locks = activeLocks(reports);
   enable(byId('hold'), ready && !pending);
   drawHeld(locks);
   drawHistory(reports.flatMap(({ history }) => history).sort((one, other) => ended(other) - ended(one)));
   return new Set(locks.filter(({ name, token }) => name === 'seat' && token).map(({ key }) => key));
 }
 
-/** What is held, and what is only waited for, with those who wait by their instances. */
-function wanted(reports) {
+/** The locks that are held or awaited, each with its number of waiters by instance. */
+function activeLocks(reports) {
   const locks = reports.flatMap(({ held }) => held.map((lock) => ({ ...lock, waiting: [] })));
-  const at = (lock) => {
+  const entryFor = (lock) => {
     const known = locks.find((other) => title(other) === title(lock));
     return known ?? locks[locks.push({ ...lock, waiting: [] }) - 1];
   };
   for (const { node, held, waiting } of reports) {
-    [...held, ...waiting].filter((lock) => lock.waiting).forEach((lock) => at(lock).waiting.push([node, lock.waiting]));
+    [...held, ...waiting].filter((lock) => lock.waiting).forEach((lock) => entryFor(lock).waiting.push([node, lock.waiting]));
   }
   return locks;
 }
@@ -52,48 +52,48 @@ function drawHeld(held) {
     kept.set(id, fill(rows.get(id) ?? element('li', { class: 'lock' }), lock));
   }
   rows = kept;
-  fullest.forEach((_, id) => kept.has(id) || fullest.delete(id));
+  maxRemaining.forEach((_, id) => kept.has(id) || maxRemaining.delete(id));
   const list = byId('held');
   if (held.length === 0) {
     list.replaceChildren(element('li', { class: 'empty' }, 'Nothing is locked. Start a rush, or hold a seat’s lock for a while.'));
     return;
   }
-  // Rows that stay are left in place, so that their bars move instead of jumping
+  // Keep existing rows, so that their bars animate instead of jumping
   [...list.children].forEach((child) => [...kept.values()].includes(child) || child.remove());
   list.append(...[...kept.values()].filter((row) => !row.isConnected));
 }
 
 function fill(row, lock) {
   const left = lock.token ? isoMillis(lock.remaining) : 0;
-  const full = Math.max(left, fullest.get(idOf(lock)) ?? 1);
-  fullest.set(idOf(lock), full);
+  const full = Math.max(left, maxRemaining.get(idOf(lock)) ?? 1);
+  maxRemaining.set(idOf(lock), full);
   if (row.childElementCount === 0) {
     row.append(
       element('div', { class: 'lock-head' }, element('b', {}, title(lock)), element('span', { class: 'waiters' })),
-      element('div', { class: 'lease', title: 'What is left of the lease without a further renewal' }, element('i')),
+      element('div', { class: 'lease', title: 'Remaining lease time until it must be renewed' }, element('i')),
       element('small'),
     );
   }
   row.dataset.state = lock.state ?? 'waiting';
   const waiters = row.querySelector('.waiters');
-  const waiting = lock.waiting.reduce((sum, [, some]) => sum + some, 0);
+  const waiting = lock.waiting.reduce((sum, [, count]) => sum + count, 0);
   waiters.hidden = waiting === 0;
   waiters.textContent = `${waiting} waiting`;
   row.querySelector('.lease i').style.setProperty('--left', `${Math.round((left / full) * 100)}%`);
-  row.querySelector('small').textContent = [holder(lock, left), where(lock.waiting)].filter(Boolean).join(' · ');
+  row.querySelector('small').textContent = [holder(lock, left), waitersByInstance(lock.waiting)].filter(Boolean).join(' · ');
   return row;
 }
 
 function holder(lock, left) {
   if (!lock.token) {
-    return lock.heldBy ? `held by ${nodeId(lock.heldBy)}` : 'no instance that answers holds it';
+    return lock.heldBy ? `held by ${nodeId(lock.heldBy)}` : 'not held by any reachable instance';
   }
   return `held for ${millis(isoMillis(lock.heldFor))} by ${nodeId(lock.holder.process)}, ${lock.holder.thread} · token ${lock.token}`
     + ` · lease: ${millis(left)} left`;
 }
 
-const where = (waiting) =>
-  waiting.length ? `waiting: ${waiting.map(([instance, some]) => `${some} at ${instance}`).join(', ')}` : null;
+const waitersByInstance = (waiting) =>
+  waiting.length ? `waiting: ${waiting.map(([instance, count]) => `${count} at ${instance}`).join(', ')}` : null;
 
 function drawHistory(history) {
   const lines = history.slice(0, 8).map((lease) =>
@@ -115,7 +115,7 @@ function drawHistory(history) {
 /** Drops the incarnation from a process id such as box-a/17. */
 const nodeId = (process) => process.split('/')[0];
 const ended = ({ since, heldFor }) => Date.parse(since) + isoMillis(heldFor);
-const say = (text) => (byId('locks-news').textContent = text);
-/** Tokens of different locks may be the same. */
+const showStatus = (text) => (byId('locks-news').textContent = text);
+/** Includes the name, because different locks can have the same token. */
 const idOf = (lock) => `${title(lock)} ${lock.token}`;
 const title = ({ name, key }) => (key ? `${name} ${key}` : name);

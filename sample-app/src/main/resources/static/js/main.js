@@ -8,23 +8,23 @@ import * as purchase from './purchase.js';
 import * as rush from './rush.js';
 import { byId } from './dom.js';
 
-const EVERY = 1000;
-const DURING_A_RUSH = 250;
+const POLL_MILLIS = 1000;
+const RUSH_POLL_MILLIS = 250;
 
-let lastAnswer = Date.now();
+let lastResponse = Date.now();
 let timer;
 let drawing = false;
-let again = false;
+let redrawRequested = false;
 
-[rush, evening, locks].forEach((part) => part.start(soon));
-document.addEventListener('visibilitychange', soon);
-soon();
+[rush, evening, locks].forEach((part) => part.start(redraw));
+document.addEventListener('visibilitychange', redraw);
+redraw();
 
-/** Draws now, and then goes on by itself as long as the page is seen. */
-function soon() {
+/** Redraws now, and keeps polling while the page is visible. */
+function redraw() {
   clearTimeout(timer);
   if (drawing) {
-    again = true;
+    redrawRequested = true;
   } else if (!document.hidden) {
     draw();
   }
@@ -32,8 +32,8 @@ function soon() {
 
 async function draw() {
   drawing = true;
-  again = false;
-  let pause = EVERY;
+  redrawRequested = false;
+  let pause = POLL_MILLIS;
   try {
     const { all, self } = await instances.refresh();
     const rushing = await rush.refresh(self.ready);
@@ -42,27 +42,27 @@ async function draw() {
     await purchase.refresh();
     await news.refresh(self);
     await meters.refresh();
-    pause = rushing ? DURING_A_RUSH : EVERY;
+    pause = rushing ? RUSH_POLL_MILLIS : POLL_MILLIS;
     connected();
   } catch (problem) {
     disconnected(problem);
   }
   drawing = false;
   if (!document.hidden) {
-    timer = setTimeout(draw, again ? 0 : pause);
+    timer = setTimeout(draw, redrawRequested ? 0 : pause);
   }
 }
 
 function connected() {
-  lastAnswer = Date.now();
+  lastResponse = Date.now();
   byId('banner').hidden = true;
   byId('node').dataset.live = 'yes';
 }
 
 function disconnected(problem) {
   console.warn(problem);
-  const age = Math.round((Date.now() - lastAnswer) / 1000);
-  byId('banner').textContent = `No answer from the box office. What you see is ${age} s old; trying again.`;
+  const age = Math.round((Date.now() - lastResponse) / 1000);
+  byId('banner').textContent = `The box office does not respond. The data is ${age} s old. Retrying.`;
   byId('banner').hidden = false;
   byId('node').dataset.live = 'no';
 }

@@ -2,18 +2,18 @@ import * as api from './api.js';
 import { byId, element, fact } from './dom.js';
 import { count, millis } from './format.js';
 
-/** Draws the meters of the lock on seats. */
+/** Draws the metrics of the seat lock. */
 export async function refresh() {
   const [acquire, held, contended, lost] = await Promise.all(
     ['acquire', 'held', 'contended', 'lost'].map((name) => api.meter(`coordination.lock.${name}`)),
   );
   byId('meters').replaceChildren(
-    fact('asked for', count(value(acquire, 'COUNT'))),
-    fact('had to wait', count(value(contended, 'COUNT'))),
+    fact('acquisitions', count(value(acquire, 'COUNT'))),
+    fact('contended', count(value(contended, 'COUNT'))),
     fact('mean wait', time(mean(acquire))),
-    fact('longest wait of late', time(value(acquire, 'MAX'))),
+    fact('recent max. wait', time(value(acquire, 'MAX'))),
     fact('mean hold', time(mean(held))),
-    fact('lost', count(value(lost, 'COUNT'))),
+    fact('leases lost', count(value(lost, 'COUNT'))),
   );
 }
 

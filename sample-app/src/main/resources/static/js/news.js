@@ -1,33 +1,33 @@
 import * as api from './api.js';
 import { byId, element } from './dom.js';
 
-const SHOWN = 8;
-const WORDS = { RESERVED: 'reserved', FREE_AGAIN: 'free again', SOLD: 'sold', RECALLED: 'ticket recalled' };
+const MAX_LINES = 8;
+const CHANGE_LABELS = { RESERVED: 'reserved', FREE_AGAIN: 'free again', SOLD: 'sold', RECALLED: 'ticket recalled' };
 
 let rows = new Map();
 
-/** Draws what the instance that serves this page has heard of purchases, in the order in which it did. */
+/** Draws the news that this instance has received, in order of arrival. */
 export async function refresh({ name }) {
-  const lines = (await api.news()).slice(-SHOWN);
+  const lines = (await api.news()).slice(-MAX_LINES);
   byId('news-at').textContent = name;
   byId('news-hint').textContent = lines.length
-    ? 'What purchases at all instances did, in the order in which it came here. In bold: the latest of each seat.'
-    : 'What purchases at all instances do. There was none yet: buy a seat.';
+    ? 'Seat changes from all instances, in order of arrival. The latest change of each seat is bold.'
+    : 'No seat changes yet. Buy a seat on any instance.';
   rows = new Map(lines.map((line) => [idOf(line), mark(rows.get(idOf(line)) ?? row(line), line)]));
-  // Lines that stay are left in place, so that only new ones are read out
+  // Keep existing lines, so that screen readers announce only new ones
   const list = byId('news');
   const shown = new Set(rows.values());
   [...list.children].forEach((child) => shown.has(child) || child.remove());
   list.append(...[...shown].filter((line) => !line.isConnected));
 }
 
-const row = ({ seat, what, instance }) =>
+const row = ({ seat, change, instance }) =>
   element(
     'li',
-    { 'data-what': what },
+    { 'data-change': change },
     element('span', {}, seat),
-    element('span', { class: 'what' }, WORDS[what]),
-    element('span', { class: 'where' }, `at ${instance}`),
+    element('span', { class: 'change' }, CHANGE_LABELS[change]),
+    element('span', { class: 'origin' }, `at ${instance}`),
   );
 
 function mark(node, { latest }) {
@@ -35,5 +35,5 @@ function mark(node, { latest }) {
   return node;
 }
 
-/** A purchase does nothing twice. */
-const idOf = ({ purchase, what }) => `${purchase} ${what}`;
+/** Unique, because a purchase makes each change only once. */
+const idOf = ({ purchase, change }) => `${purchase} ${change}`;

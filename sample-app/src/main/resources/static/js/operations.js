@@ -1,9 +1,9 @@
 import { byId, element } from './dom.js';
 import { isoMillis, millis } from './format.js';
 
-const SHOWN = 8;
+const MAX_ROWS = 8;
 
-/** Draws what the instance that serves this page says of its operations: those that are not over, and those that ended. */
+/** Draws the current and the completed operations of the instance that serves this page. */
 export function draw({ name, report }) {
   byId('operations-at').textContent = name;
   if (!report?.operations) {
@@ -11,11 +11,11 @@ export function draw({ name, report }) {
   }
   const { now, current, history } = report.operations;
   byId('operation-counts').textContent = `${sum(now.queued)} queued · ${now.running} running · ${now.abandoned} abandoned`;
-  drawNow(current.slice(0, SHOWN));
+  drawCurrent(current.slice(0, MAX_ROWS));
   drawRecent(history);
 }
 
-function drawNow(operations) {
+function drawCurrent(operations) {
   const rows = operations.map((operation) =>
     element(
       'li',
@@ -24,31 +24,31 @@ function drawNow(operations) {
         'div',
         { class: 'lock-head' },
         element('b', {}, title(operation)),
-        element('span', { class: 'state', 'data-state': operation.state }, word(operation.state)),
+        element('span', { class: 'state', 'data-state': operation.state }, label(operation.state)),
       ),
       element('small', {}, details(operation)),
     ),
   );
   byId('operations').replaceChildren(
-    ...(rows.length ? rows : [element('li', { class: 'empty' }, 'Nothing is queued, nothing runs. Buy a seat, with a payment that takes too long.')]),
+    ...(rows.length ? rows : [element('li', { class: 'empty' }, 'No operation is queued or running. To see one, buy a seat with the fault “payment times out”.')]),
   );
 }
 
 const details = ({ priority, state, waited, ran, thread }) =>
-  [`priority ${priority}`, `waited ${time(waited)}`, state === 'queued' ? null : `runs for ${time(ran)}`, thread]
+  [`priority ${priority}`, `waited ${time(waited)}`, state === 'queued' ? null : `running for ${time(ran)}`, thread]
     .filter(Boolean)
     .join(' · ');
 
 function drawRecent(history) {
   const lines = history
     .filter(({ within }) => !within)
-    .slice(0, SHOWN)
+    .slice(0, MAX_ROWS)
     .map((operation) =>
       element(
         'tr',
         {},
         element('td', {}, operation.name),
-        element('td', { class: operation.outcome === 'succeeded' ? '' : 'lost', title: operation.failure ?? '' }, word(operation.outcome)),
+        element('td', { class: operation.outcome === 'succeeded' ? '' : 'lost', title: operation.failure ?? '' }, label(operation.outcome)),
         element('td', {}, time(operation.waited)),
         element('td', {}, time(operation.ran)),
         element('td', { class: 'undone' }, undone(operation, history)),
@@ -59,14 +59,14 @@ function drawRecent(history) {
   );
 }
 
-/** A step that failed itself was undone first, and says so itself. */
+/** Includes the rollback of the failed step, which is listed in that step's own history entry. */
 function undone({ id, rollbacks }, history) {
-  const ofSteps = history.filter(({ within }) => within === id).flatMap((step) => step.rollbacks);
-  const all = new Map([...ofSteps, ...rollbacks].map((rollback) => [rollback.id, rollback]));
+  const stepRollbacks = history.filter(({ within }) => within === id).flatMap((step) => step.rollbacks);
+  const all = new Map([...stepRollbacks, ...rollbacks].map((rollback) => [rollback.id, rollback]));
   return [...all.values()].map(({ name, failure }) => (failure ? `${name} (failed)` : name)).join(', ') || '–';
 }
 
 const title = ({ name, key }) => (key ? `${name} of seat ${key}` : name);
-const word = (name) => name.replaceAll('-', ' ');
+const label = (name) => name.replaceAll('-', ' ');
 const time = (iso) => millis(isoMillis(iso));
-const sum = (byPriority) => Object.values(byPriority).reduce((all, some) => all + some, 0);
+const sum = (byPriority) => Object.values(byPriority).reduce((all, count) => all + count, 0);

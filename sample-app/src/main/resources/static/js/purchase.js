@@ -3,39 +3,39 @@ import { byId, element } from './dom.js';
 import { millis, plural } from './format.js';
 import { name } from './house.js';
 
-const WORDS = { RAN: 'done', TOLD: 'you were told', CRASHED: 'crashed', UNDONE: 'undone' };
+const KIND_LABELS = { RAN: 'done', RESPONDED: 'response', CRASHED: 'crashed', UNDONE: 'undone' };
 
-/** The last purchase: its seat, where its story is told, and whether there is more to come. */
+/** The last purchase: its seat, the path of its timeline, and whether it has finished. */
 let last = null;
 
 /** Resolves when the seat is bought. */
-export const buy = async (seat, buyer) => answered(seat, await api.buy(seat.id, buyer, byId('trouble').value));
+export const buy = async (seat, buyer) => handleResponse(seat, await api.buy(seat.id, buyer, byId('fault').value));
 
 /** Buys at another instance, which crashes after the charge. */
-export const buyAndCrash = async (seat, buyer) => answered(seat, await api.buyAndCrash(seat.id, buyer));
+export const buyAndCrash = async (seat, buyer) => handleResponse(seat, await api.buyAndCrash(seat.id, buyer));
 
-function answered(seat, { problem, story }) {
-  if (story) {
-    last = { seat, path: story, over: false };
-    byId('story-news').textContent = '';
+function handleResponse(seat, { problem, timeline }) {
+  if (timeline) {
+    last = { seat, path: timeline, finished: false };
+    byId('timeline-news').textContent = '';
   }
   if (problem) {
     throw new api.Refused(problem);
   }
 }
 
-/** Draws the story of the last purchase until it is over, and what is in the till. */
+/** Draws the revenue, and the timeline of the last purchase until it has finished. */
 export async function refresh() {
-  drawTill(await api.books());
-  if (last && !last.over) {
+  drawRevenue(await api.books());
+  if (last && !last.finished) {
     await follow(last);
   }
 }
 
 async function follow(purchase) {
   try {
-    const { over, entries } = await api.story(purchase.path);
-    purchase.over = over;
+    const { finished, entries } = await api.timeline(purchase.path);
+    purchase.finished = finished;
     if (purchase === last) {
       draw(purchase, entries);
     }
@@ -43,40 +43,40 @@ async function follow(purchase) {
     if (!(problem instanceof api.Refused)) {
       throw problem;
     }
-    // The purchase never began, or its story has expired
-    purchase.over = true;
+    // The purchase never began, or its timeline has expired
+    purchase.finished = true;
   }
 }
 
-function draw({ seat, over }, entries) {
-  const told = entries.findIndex(({ kind }) => kind === 'TOLD');
+function draw({ seat, finished }, entries) {
+  const responseIndex = entries.findIndex(({ kind }) => kind === 'RESPONDED');
   const hasCrashed = entries.some(({ kind }) => kind === 'CRASHED');
   const describe = ({ text, instance }) => (hasCrashed ? `${text}, at ${instance}` : text);
-  const lines = entries.map((entry, i) => line(entry.kind, word(entry, told >= 0 && i > told), describe(entry), millis(entry.millis)));
-  if (!over) {
-    const next = hasCrashed ? 'another instance takes over in a few seconds' : 'a step still runs; when it ends, all is undone';
-    lines.push(line('PENDING', 'to come', next, '…'));
+  const lines = entries.map((entry, i) => line(entry.kind, label(entry, responseIndex >= 0 && i > responseIndex), describe(entry), millis(entry.millis)));
+  if (!finished) {
+    const next = hasCrashed ? 'another instance takes over in a few seconds' : 'the rollback starts when the running step ends';
+    lines.push(line('PENDING', 'pending', next, '…'));
   }
   byId('purchase').hidden = false;
   byId('purchase-title').textContent = `Your purchase of seat ${name(seat)}`;
-  byId('story').replaceChildren(...lines);
+  byId('timeline').replaceChildren(...lines);
   const undone = entries.filter(({ kind }) => kind === 'UNDONE').map(describe);
-  if (over && undone.length > 0) {
-    byId('story-news').textContent = `${plural(undone.length, 'step')} undone: ${undone.join(hasCrashed ? '; ' : ', ')}.`;
+  if (finished && undone.length > 0) {
+    byId('timeline-news').textContent = `${plural(undone.length, 'step')} undone: ${undone.join(hasCrashed ? '; ' : ', ')}.`;
   }
 }
 
-const line = (kind, word, text, time) =>
-  element('li', { 'data-kind': kind }, element('span', { class: 'when' }, time), element('b', {}, word), element('span', {}, text));
+const line = (kind, label, text, time) =>
+  element('li', { 'data-kind': kind }, element('span', { class: 'when' }, time), element('b', {}, label), element('span', {}, text));
 
-const word = ({ kind }, late) => (kind === 'RAN' && late ? 'done late' : WORDS[kind]);
+const label = ({ kind }, late) => (kind === 'RAN' && late ? 'done late' : KIND_LABELS[kind]);
 
-function drawTill({ tickets, charges, refunds, cents, price, balanced }) {
-  const till = byId('till');
-  till.dataset.balanced = `${balanced}`;
-  till.replaceChildren(
+function drawRevenue({ tickets, charges, refunds, cents, price, balanced }) {
+  const revenue = byId('revenue');
+  revenue.dataset.balanced = `${balanced}`;
+  revenue.replaceChildren(
     element('b', {}, balanced ? 'The books balance: ' : 'The books do not balance: '),
-    `${plural(tickets, 'ticket')} at ${euros(price)}, ${euros(cents)} in the till; ${plural(charges, 'charge')}, ${refunds} paid back.`,
+    `${plural(tickets, 'ticket')} at ${euros(price)}, revenue ${euros(cents)}; ${plural(charges, 'charge')}, ${refunds} refunded.`,
   );
 }
 

@@ -3,8 +3,8 @@ import { byId, element, enable, fact, onPress } from './dom.js';
 import { count, millis, plural } from './format.js';
 import { layOut, mark, pack } from './house.js';
 
-/** A larger house is shown packed, so that the two tickets stay side by side on one screen. */
-const MOST_IN_ROWS = 144;
+/** Larger shows are drawn compactly, so that both results fit on one screen. */
+const MAX_SEATS_IN_ROWS = 144;
 
 let pending = false;
 
@@ -16,16 +16,16 @@ const tickets = [...document.querySelectorAll('.ticket')].map((node) => ({
   drawn: '',
 }));
 
-export function start(soon) {
+export function start(redraw) {
   byId('size').addEventListener('submit', (event) => event.preventDefault());
   for (const ticket of tickets) {
-    onPress(ticket.button, () => run(ticket, soon));
+    onPress(ticket.button, () => run(ticket, redraw));
   }
 }
 
-/** Draws the rush that is on and the latest result of each kind. Resolves to whether one is on. */
+/** Draws the running rush and the latest result of each kind. Resolves to whether a rush is running. */
 export async function refresh(ready) {
-  byId('rush-hint').textContent = ready ? '' : 'The instances are finding each other. Locks work in a moment, and so do rushes.';
+  byId('rush-hint').textContent = ready ? '' : 'The instances are still connecting. Locks will be available in a moment.';
   const { running, results } = await api.rushes();
   for (const ticket of tickets) {
     enable(ticket.button, ready && !pending && !running);
@@ -43,7 +43,7 @@ export async function refresh(ready) {
   return pending || Boolean(running);
 }
 
-async function run(ticket, soon) {
+async function run(ticket, redraw) {
   if (!byId('size').reportValidity()) {
     return;
   }
@@ -53,31 +53,31 @@ async function run(ticket, soon) {
   }
   pending = true;
   ticket.drawn = '';
-  const over = api.rush(ticket.kind === 'WITH_LOCK', byId('buyers').value, byId('seats').value);
-  soon();
+  const response = api.rush(ticket.kind === 'WITH_LOCK', byId('buyers').value, byId('seats').value);
+  redraw();
   const news = byId('rush-news');
   try {
-    const result = await over;
+    const result = await response;
     pending = false;
     news.textContent = `${plural(result.seatsSoldTwice, 'seat')} sold twice, ${plural(result.tickets, 'ticket')} sold.`;
   } catch (problem) {
     pending = false;
-    ticket.problem.textContent = problem instanceof api.Refused ? problem.message : 'The box office did not answer.';
+    ticket.problem.textContent = problem instanceof api.Refused ? problem.message : 'The box office did not respond.';
   }
-  soon();
+  redraw();
 }
 
 function draw(ticket, show, result) {
   const house = element('div', { class: 'house', role: 'img' });
   const seats = show?.seats ?? emptyHouse();
-  const fill = seats.length > MOST_IN_ROWS ? pack : layOut;
+  const fill = seats.length > MAX_SEATS_IN_ROWS ? pack : layOut;
   fill(house, seats, (seat) => mark(element('i', { class: 'seat' }, seat.sales > 1 ? `${seat.sales}` : ''), seat));
   house.setAttribute('aria-label', summary(seats));
   ticket.body.replaceChildren(verdict(show, result), house, ...(result ? [facts(result)] : []));
 }
 
 function verdict(show, result) {
-  const [number, title, detail] = words(show, result);
+  const [number, title, detail] = verdictTexts(show, result);
   return element(
     'div',
     { class: 'verdict' },
@@ -86,21 +86,21 @@ function verdict(show, result) {
   );
 }
 
-function words(show, result) {
+function verdictTexts(show, result) {
   if (!show) {
-    return ['?', 'seats sold twice', 'No rush yet. The button above lets the crowd in.'];
+    return ['?', 'seats sold twice', 'No rush yet. Press the button to start one.'];
   }
   const twice = show.seats.filter(({ sales }) => sales > 1).length;
   const sold = show.seats.filter(({ sales }) => sales > 0).length;
   const tickets = show.seats.reduce((sum, { sales }) => sum + sales, 0);
   const title = `${twice === 1 ? 'seat' : 'seats'} sold twice`;
   if (!result) {
-    return [count(twice), title, `The crowd is in: ${plural(tickets, 'ticket')} sold so far.`];
+    return [count(twice), title, `Running: ${plural(tickets, 'ticket')} sold so far.`];
   }
   return [count(twice), title, `${plural(tickets, 'ticket')} for ${plural(sold, 'seat')}: ${surplus(tickets - sold)}.`];
 }
 
-const surplus = (tooMany) => (tooMany === 0 ? 'none too many' : `${count(tooMany)} too many`);
+const surplus = (tooMany) => (tooMany === 0 ? 'none oversold' : `${count(tooMany)} oversold`);
 
 function facts(result) {
   return element(
@@ -109,9 +109,9 @@ function facts(result) {
     fact('seats sold', `${count(result.seatsSold)} of ${count(result.seats)}`),
     fact('buyers served', `${count(result.buyersServed)} of ${count(result.buyers)}`),
     fact('requests', count(result.requests)),
-    fact('took', millis(result.durationMillis)),
-    fact('median answer', millis(result.p50Millis)),
-    fact('99 % within', millis(result.p99Millis)),
+    fact('duration', millis(result.durationMillis)),
+    fact('median response', millis(result.p50Millis)),
+    fact('99th percentile', millis(result.p99Millis)),
     ...Object.entries(result.soldBy).map(([instance, sold]) => fact(`sold by ${instance}`, count(sold))),
     ...(result.failures ? [fact('failed requests', count(result.failures), 'failed')] : []),
   );

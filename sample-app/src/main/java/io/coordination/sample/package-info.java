@@ -1,4 +1,4 @@
-/** The box office: shows whose seats many buyers want at once, and what happens with and without a lock. */
+/** A box office that sells seats to many concurrent buyers, with and without a lock. */
 @NullMarked
 package io.coordination.sample;
 

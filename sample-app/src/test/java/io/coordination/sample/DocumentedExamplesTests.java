@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What the documentation of tests shows is in tests that run. */
+/** Checks that each example in docs/testing.md is part of a real test. */
 class DocumentedExamplesTests {
 
     private static final Path ROOT = Path.of("..");
@@ -25,7 +25,7 @@ class DocumentedExamplesTests {
     void eachExampleIsPartOfATest() {
         String tests = TESTS.stream()
                 .flatMap(DocumentedExamplesTests::files)
-                .map(DocumentedExamplesTests::withoutSpace)
+                .map(DocumentedExamplesTests::withoutWhitespace)
                 .reduce("", String::concat);
 
         List<String> examples = EXAMPLE.matcher(read(ROOT.resolve("docs/testing.md")))
@@ -33,7 +33,7 @@ class DocumentedExamplesTests {
                 .map(example -> example.group(1))
                 .toList();
         assertThat(examples).isNotEmpty();
-        assertThat(examples.stream().filter(example -> !tests.contains(withoutSpace(example))))
+        assertThat(examples.stream().filter(example -> !tests.contains(withoutWhitespace(example))))
                 .as("examples that are in no test")
                 .isEmpty();
     }
@@ -54,7 +54,7 @@ class DocumentedExamplesTests {
         }
     }
 
-    private static String withoutSpace(String code) {
+    private static String withoutWhitespace(String code) {
         return code.replaceAll("\\s", "");
     }
 }

@@ -1,6 +1,6 @@
 package io.coordination.sample.crash;
 
-import io.coordination.sample.instance.Everyone;
+import io.coordination.sample.instance.InstancesClient;
 import io.coordination.sample.instance.Instances;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.constraints.NotBlank;
@@ -24,62 +24,62 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Serves the page's crash button. The purchase goes to another instance, so that the instance that serves the page survives. */
+/** Serves the crash button. The purchase goes to another instance, so that the instance that serves the page survives. */
 @RestController
 @RequestMapping("/api/demo/crash")
 class CrashController {
 
-    /** Longer than a purchase may wait and run. */
+    /** Longer than the queue timeout and the timeout of a purchase together. */
     private static final Duration TIMEOUT = Duration.ofSeconds(25);
 
     private final CrashSwitch crash;
     private final Instances instances;
-    private final Everyone everyone;
+    private final InstancesClient client;
 
-    CrashController(CrashSwitch crash, Instances instances, Everyone everyone) {
+    CrashController(CrashSwitch crash, Instances instances, InstancesClient client) {
         this.crash = crash;
         this.instances = instances;
-        this.everyone = everyone;
+        this.client = client;
     }
 
     /**
      * The state of the button.
      *
-     * @param instance the one that would crash
+     * @param instance the instance that would crash
      * @param refusal why the button is disabled; null if it is enabled
      */
-    record Offer(String instance, @Nullable String refusal) {}
+    record ButtonState(String instance, @Nullable String refusal) {}
 
     @GetMapping
-    Offer offer(HttpServletRequest request) {
-        return new Offer(otherInstance(), crash.refusal(request).orElse(null));
+    ButtonState buttonState(HttpServletRequest request) {
+        return new ButtonState(otherInstance(), crash.refusal(request).orElse(null));
     }
 
-    /** Answers 502 if the other instance gives no answer. If that one refuses the purchase, its answer is passed on. */
+    /** Responds with 502 if the other instance does not respond. If it refuses the purchase, its response is forwarded. */
     @PostMapping
     ResponseEntity<?> buyAndCrash(
             @RequestParam long seat, @RequestParam @NotBlank @Size(max = 60) String buyer, HttpServletRequest request) {
         crash.requireAllowed(request);
         String key = UUID.randomUUID().toString();
-        URI story = URI.create("/api/purchases/" + key);
+        URI timeline = URI.create("/api/purchases/" + key);
         try {
             HttpResponse<String> refusal =
-                    everyone.send(purchase(seat, buyer, key)).join();
+                    client.send(purchase(seat, buyer, key)).join();
             return ResponseEntity.status(refusal.statusCode())
-                    .location(story)
+                    .location(timeline)
                     .contentType(MediaType.APPLICATION_PROBLEM_JSON)
                     .body(refusal.body());
-        } catch (CompletionException noAnswer) {
+        } catch (CompletionException noResponse) {
             String detail =
-                    otherInstance() + " gave no answer. If it charged your card, another instance pays the money back.";
+                    otherInstance() + " did not respond. If it charged your card, another instance refunds it.";
             return ResponseEntity.of(ProblemDetail.forStatusAndDetail(HttpStatus.BAD_GATEWAY, detail))
-                    .location(story)
+                    .location(timeline)
                     .build();
         }
     }
 
     private HttpRequest purchase(long seat, String buyer, String key) {
-        String path = "/api/seats/" + seat + "/purchase?trouble=CRASH_AFTER_CHARGE&buyer="
+        String path = "/api/seats/" + seat + "/purchase?fault=CRASH_AFTER_CHARGE&buyer="
                 + URLEncoder.encode(buyer, StandardCharsets.UTF_8);
         return HttpRequest.newBuilder(instances.address(otherInstance(), path))
                 .header("Idempotency-Key", key)

@@ -1,6 +1,6 @@
 package io.coordination.sample.crash;
 
-import io.coordination.sample.instance.Everyone;
+import io.coordination.sample.instance.InstancesClient;
 import io.coordination.sample.instance.Instances;
 import jakarta.servlet.http.HttpServletRequest;
 import java.net.InetAddress;
@@ -23,19 +23,19 @@ public class CrashSwitch {
 
     private static final String PROPERTY = "box-office.allow-crash";
 
-    /** The status of a process that was ended by kill -9. */
-    private static final int KILLED = 137;
+    /** The exit code of a process that was ended by kill -9. */
+    private static final int KILLED_EXIT_CODE = 137;
 
     private static final Logger LOG = LoggerFactory.getLogger(CrashSwitch.class);
 
     private final Instances instances;
-    private final Everyone everyone;
+    private final InstancesClient client;
     private final boolean hasOwnProcess;
     private final boolean isEnabled;
 
-    CrashSwitch(Instances instances, Everyone everyone, Environment environment) {
+    CrashSwitch(Instances instances, InstancesClient client, Environment environment) {
         this.instances = instances;
-        this.everyone = everyone;
+        this.client = client;
         this.hasOwnProcess = environment.matchesProfiles("one-instance");
         this.isEnabled = environment.getProperty(PROPERTY, Boolean.class, false);
     }
@@ -50,10 +50,10 @@ public class CrashSwitch {
     /** Ends the JVM as {@code kill -9} does: no rollback, {@code finally} block or shutdown hook runs. */
     public void halt() {
         LOG.warn("{} crashes now, as requested. Start it again with the same command.", instances.self());
-        Runtime.getRuntime().halt(KILLED);
+        Runtime.getRuntime().halt(KILLED_EXIT_CODE);
     }
 
-    /** Why this request must not crash an instance; empty if it may. */
+    /** The reason why this request must not crash an instance, or empty if it may. */
     Optional<String> refusal(HttpServletRequest request) {
         if (!hasOwnProcess) {
             return Optional.of("All instances share one JVM, so none would survive a crash."
@@ -76,7 +76,7 @@ public class CrashSwitch {
     }
 
     private List<String> notReady() {
-        Set<String> ready = everyone.ask("/actuator/health/readiness", JsonNode.class)
+        Set<String> ready = client.getFromAll("/actuator/health/readiness", JsonNode.class)
                 .join()
                 .keySet();
         return instances.addresses().keySet().stream()

@@ -1,4 +1,4 @@
-/** The crash demo: halts an instance in the middle of a purchase. A real application needs nothing of this package. */
+/** The crash demo, which halts an instance in the middle of a purchase. A real application does not need this package. */
 @NullMarked
 package io.coordination.sample.crash;
 

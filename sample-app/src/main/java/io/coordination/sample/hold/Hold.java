@@ -2,5 +2,5 @@ package io.coordination.sample.hold;
 
 import java.time.Duration;
 
-/** The lock of a seat, taken for a while. */
-record Hold(long seatId, String token, Duration length, int waiting) {}
+/** A seat lock that the demo holds for a fixed time. */
+record Hold(long seatId, String token, Duration duration, int waiting) {}

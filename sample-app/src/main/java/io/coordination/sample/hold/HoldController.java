@@ -28,11 +28,11 @@ class HoldController {
     @PostMapping("/api/demo/hold")
     @ResponseStatus(HttpStatus.ACCEPTED)
     CompletableFuture<Hold> hold(@RequestParam(defaultValue = "10") @Min(1) @Max(60) int seconds) {
-        Seat seat = evening.now().seats().stream()
+        Seat seat = evening.current().seats().stream()
                 .filter(candidate -> candidate.status() == SeatStatus.FREE)
                 .findFirst()
                 .orElseThrow(() -> new ResponseStatusException(
-                        HttpStatus.CONFLICT, "Every seat of this evening is taken; restart for an empty house."));
+                        HttpStatus.CONFLICT, "No seat is free this evening. Restart the application to reset the seats."));
         return demo.hold(seat.id(), Duration.ofSeconds(seconds));
     }
 }

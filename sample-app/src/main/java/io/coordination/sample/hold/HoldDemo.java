@@ -12,37 +12,37 @@ import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
 /**
- * Holds the lock of a seat while others wait for it. Shows the form of the lock manager that blocks no thread: no thread
- * waits here, for the lock or for the time to pass.
+ * Holds the lock of a seat while other callers wait for it. It uses the asynchronous API of the lock manager, so no
+ * thread blocks.
  */
 @Component
 class HoldDemo {
 
-    private static final Resource ONE_AT_A_TIME = Resource.named("hold-demo");
-    private static final int WAITING = 3;
-    private static final Duration TURN = Duration.ofSeconds(1);
+    private static final Resource DEMO_LOCK = Resource.named("hold-demo");
+    private static final int WAITERS = 3;
+    private static final Duration WAITER_HOLD_TIME = Duration.ofSeconds(1);
 
     private final DistributedLockManager locks;
-    private volatile CompletableFuture<@Nullable Void> over = CompletableFuture.completedFuture(null);
+    private volatile CompletableFuture<@Nullable Void> holdEnd = CompletableFuture.completedFuture(null);
 
     HoldDemo(DistributedLockManager locks) {
         this.locks = locks;
     }
 
-    /** Completes when the lock is held; exceptionally if another demonstration is under way. */
-    CompletableFuture<Hold> hold(long seatId, Duration length) {
+    /** Completes when the lock is held. Fails if another demo is already running. */
+    CompletableFuture<Hold> hold(long seatId, Duration duration) {
         var seat = Resource.of("seat", Long.toString(seatId));
-        var options = locks.optionsFor(seat).withWaitAtMost(length.plusSeconds(10));
-        var once = locks.optionsFor(ONE_AT_A_TIME).withWaitAtMost(Duration.ZERO);
+        var options = locks.optionsFor(seat).withWaitAtMost(duration.plusSeconds(10));
+        var noWait = locks.optionsFor(DEMO_LOCK).withWaitAtMost(Duration.ZERO);
         var held = new CompletableFuture<Hold>();
         locks.callAsync(
-                        ONE_AT_A_TIME,
-                        once,
+                        DEMO_LOCK,
+                        noWait,
                         demo -> locks.callAsync(seat, options, lease -> {
-                            takeTurns(seat, options);
-                            over = after(length);
-                            held.complete(new Hold(seatId, lease.token().toString(), length, WAITING));
-                            return over;
+                            addWaiters(seat, options);
+                            holdEnd = delay(duration);
+                            held.complete(new Hold(seatId, lease.token().toString(), duration, WAITERS));
+                            return holdEnd;
                         }))
                 .exceptionally(failure -> {
                     held.completeExceptionally(failure);
@@ -51,20 +51,20 @@ class HoldDemo {
         return held;
     }
 
-    /** The application waits for the leases that are held when it stops. */
+    /** Releases the lock early, because the shutdown waits for held leases. */
     @EventListener(ContextClosedEvent.class)
-    void endAtOnce() {
-        over.complete(null);
+    void releaseOnShutdown() {
+        holdEnd.complete(null);
     }
 
-    private void takeTurns(Resource seat, LockOptions options) {
-        for (int i = 0; i < WAITING; i++) {
-            // Whoever is not served has left the queue, which is all there is to see
-            locks.callAsync(seat, options, lease -> after(TURN)).exceptionally(notServed -> null);
+    private void addWaiters(Resource seat, LockOptions options) {
+        for (int i = 0; i < WAITERS; i++) {
+            // A waiter that times out just leaves the queue, so its failure is ignored
+            locks.callAsync(seat, options, lease -> delay(WAITER_HOLD_TIME)).exceptionally(ignored -> null);
         }
     }
 
-    private static CompletableFuture<@Nullable Void> after(Duration time) {
+    private static CompletableFuture<@Nullable Void> delay(Duration time) {
         return new CompletableFuture<@Nullable Void>().completeOnTimeout(null, time.toMillis(), TimeUnit.MILLISECONDS);
     }
 }

@@ -1,4 +1,4 @@
-/** Holds the lock of a seat for a while, so that one can watch it. */
+/** A demo that holds the lock of a seat long enough to be seen on the page. */
 @NullMarked
 package io.coordination.sample.hold;
 

@@ -9,24 +9,24 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 import tools.jackson.databind.JsonNode;
 
-/** What the page knows of all instances: their addresses, and what Actuator says at each of them. */
+/** Serves the address and the Actuator report of each instance to the page. */
 @RestController
 class InstanceController {
 
     private final Instances instances;
-    private final Everyone everyone;
+    private final InstancesClient client;
 
-    InstanceController(Instances instances, Everyone everyone) {
+    InstanceController(Instances instances, InstancesClient client) {
         this.instances = instances;
-        this.everyone = everyone;
+        this.client = client;
     }
 
     /**
      * An instance.
      *
-     * @param self whether it is the one that was asked
-     * @param ready whether it wants to be sent buyers
-     * @param report its {@code actuator/coordination}; null if it does not answer
+     * @param self whether it is the instance that serves this request
+     * @param ready whether its readiness probe succeeds
+     * @param report its {@code actuator/coordination}; null if it does not respond
      */
     record View(
             String name,
@@ -37,8 +37,8 @@ class InstanceController {
 
     @GetMapping("/api/instances")
     CompletableFuture<List<View>> all() {
-        var reports = everyone.ask("/actuator/coordination?limit=24", JsonNode.class);
-        var ready = everyone.ask("/actuator/health/readiness", JsonNode.class);
+        var reports = client.getFromAll("/actuator/coordination?limit=24", JsonNode.class);
+        var ready = client.getFromAll("/actuator/health/readiness", JsonNode.class);
         return reports.thenCombine(ready, this::views);
     }
 

@@ -11,9 +11,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * The instances of the box office.
  *
- * @param self the name of this one
- * @param addresses where browsers and buyers find each of them, by their names
- * @param timeout how long this one waits for the answer of another
+ * @param self the name of this instance
+ * @param addresses the base URL of each instance, by name
+ * @param timeout the timeout of requests to other instances
  */
 @ConfigurationProperties("box-office")
 public record Instances(
@@ -24,13 +24,13 @@ public record Instances(
     public Instances {
         addresses = Collections.unmodifiableMap(new TreeMap<>(addresses));
         if (!addresses.containsKey(self)) {
-            throw new IllegalArgumentException("There is no instance \"" + self + "\" of the box office: it is one of "
+            throw new IllegalArgumentException("There is no instance \"" + self + "\". The name must be one of "
                     + addresses.keySet() + ". Start it with --box=... and one of these names,"
                     + " or add its address to box-office.addresses.");
         }
     }
 
-    /** Where an instance answers to this path and query. */
+    /** The URL of this path and query on the given instance. */
     public URI address(String instance, String pathAndQuery) {
         URI address = addresses.get(instance);
         if (address == null) {

@@ -1,4 +1,4 @@
-/** The instances of the box office: where they are, and how to ask all of them. */
+/** The addresses of the instances, and an HTTP client that queries all of them. */
 @NullMarked
 package io.coordination.sample.instance;
 

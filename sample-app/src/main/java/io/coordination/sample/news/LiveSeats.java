@@ -4,7 +4,10 @@ import org.springframework.messaging.simp.SimpMessagingTemplate;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.event.TransactionalEventListener;
 
-/** Tells browsers what was committed. {@code coordination.websocket.span-instances} takes it to those of the other instances. */
+/**
+ * Sends committed seat changes to browsers. {@code coordination.websocket.span-instances} forwards them to the other
+ * instances.
+ */
 @Component
 class LiveSeats {
     private final SimpMessagingTemplate browsers;

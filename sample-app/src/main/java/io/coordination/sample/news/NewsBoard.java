@@ -9,21 +9,21 @@ import java.util.List;
 import java.util.Map;
 import org.springframework.stereotype.Component;
 
-/** The last news of all instances, in the order in which this one was given them. In memory: a restart forgets them. */
+/** The latest news from all instances, in the order in which this instance received them. A restart clears them. */
 @Component
 class NewsBoard {
 
-    private static final int KEPT = 100;
+    private static final int MAX_LINES = 100;
 
     private final Deque<SeatNews> news = new ArrayDeque<>();
 
-    /** @param latest whether the board has nothing later of this seat */
+    /** @param latest whether this is the most recent line for its seat */
     record Line(@JsonUnwrapped SeatNews news, boolean latest) {}
 
     @CausalListener(topic = "seats")
-    synchronized void add(SeatNews given) {
-        news.addLast(given);
-        if (news.size() > KEPT) {
+    synchronized void add(SeatNews received) {
+        news.addLast(received);
+        if (news.size() > MAX_LINES) {
             news.removeFirst();
         }
     }
@@ -37,11 +37,10 @@ class NewsBoard {
     }
 
     /**
-     * Messages come in causal order: a purchase is reserved before it is sold. They know nothing of the order that the lock
-     * gave to two purchases of a seat at two instances, which may come either way round. The tokens of the lock know it: the
-     * larger one is the later one.
+     * Messages arrive in causal order, so a purchase is reserved before it is sold. But two purchases of one seat on
+     * different instances can arrive in either order. The larger fencing token identifies the later purchase.
      */
-    private static SeatNews later(SeatNews before, SeatNews given) {
-        return given.token() >= before.token() ? given : before;
+    private static SeatNews later(SeatNews previous, SeatNews received) {
+        return received.token() >= previous.token() ? received : previous;
     }
 }

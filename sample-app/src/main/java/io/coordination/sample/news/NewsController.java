@@ -13,7 +13,7 @@ class NewsController {
         this.board = board;
     }
 
-    /** What this instance has heard, the latest last. */
+    /** The news that this instance has received, oldest first. */
     @GetMapping("/api/news")
     List<NewsBoard.Line> news() {
         return board.lines();

@@ -9,12 +9,12 @@ import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.event.TransactionalEventListener;
 
-/** Tells all instances what was committed. */
+/** Publishes committed seat changes to all instances. */
 @Component
 class NewsPublisher {
 
-    /** No sale waits for instances that are behind. */
-    private static final PublishOptions AT_ONCE = PublishOptions.defaults().withWaitAtMost(Duration.ZERO);
+    /** A sale must not wait for lagging instances. */
+    private static final PublishOptions NO_WAIT = PublishOptions.defaults().withWaitAtMost(Duration.ZERO);
 
     private static final Logger LOG = LoggerFactory.getLogger(NewsPublisher.class);
 
@@ -25,15 +25,15 @@ class NewsPublisher {
     }
 
     /**
-     * On the thread of the step, so that a purchase is told in its order. What cannot be published is left out: the sale stands,
-     * and all boards lack a line.
+     * Runs on the thread of the step, so that the news of a purchase stay in order. If the message is refused, the sale
+     * remains valid, and only the news line is missing.
      */
     @TransactionalEventListener
     void publish(SeatNews news) {
         try {
-            messages.publish("seats", news, AT_ONCE);
+            messages.publish("seats", news, NO_WAIT);
         } catch (MessageRefusedException e) {
-            LOG.warn("Nobody hears what became of seat {}: {}. {}", news.seat(), news.what(), e.getMessage());
+            LOG.warn("The change of seat {} to {} could not be published. {}", news.seat(), news.change(), e.getMessage());
         }
     }
 }

@@ -3,25 +3,25 @@ package io.coordination.sample.news;
 import com.fasterxml.jackson.annotation.JsonFormat;
 
 /**
- * What a purchase has done with a seat.
+ * A change that a purchase has made to a seat.
  *
- * <p>The buyers of a rush are not in the news: they sell in one step, so that nothing of theirs could be told in a wrong order,
- * and they are so many that nothing else would be left on the board.
+ * <p>Sales in a rush produce no news. They have only one step, so their order does not matter, and they would flood the
+ * board.
  *
- * @param seat its name, such as D5
- * @param instance where it was done
- * @param token of the lock under which it was done; text in JSON, as JavaScript numbers hold 53 bits only
+ * @param seat the name of the seat, such as D5
+ * @param instance the instance that made the change
+ * @param token the fencing token of the seat's lock; a string in JSON, because JavaScript numbers have only 53 bits
  */
 public record SeatNews(
         long seatId,
         String seat,
-        What what,
+        Change change,
         String purchase,
         String instance,
         @JsonFormat(shape = JsonFormat.Shape.STRING) long token) {
 
-    /** A purchase reserves a seat first; then it is sold, or free again. A ticket is recalled before its seat is free. */
-    public enum What {
+    /** A seat is reserved first, and then sold or freed. A rollback recalls the ticket before it frees the seat. */
+    public enum Change {
         RESERVED,
         FREE_AGAIN,
         SOLD,

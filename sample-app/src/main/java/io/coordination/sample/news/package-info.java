@@ -1,4 +1,4 @@
-/** What purchases do with their seats: each instance tells all of them. */
+/** News of seat changes, which each instance publishes to all instances. */
 @NullMarked
 package io.coordination.sample.news;
 

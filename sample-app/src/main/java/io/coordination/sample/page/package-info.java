@@ -1,4 +1,4 @@
-/** How the page is served. */
+/** The web configuration: security headers, error responses and the STOMP broker. */
 @NullMarked
 package io.coordination.sample.page;
 

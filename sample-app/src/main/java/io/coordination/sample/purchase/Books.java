@@ -3,17 +3,17 @@ package io.coordination.sample.purchase;
 import com.fasterxml.jackson.annotation.JsonProperty;
 
 /**
- * What was taken for a show, and what was handed out for it.
+ * The accounts of a show.
  *
- * @param tickets how many there are
- * @param charges how often a buyer paid
- * @param refunds how often money was paid back
- * @param cents what is in the till
- * @param price of a ticket, in cents
+ * @param tickets the number of issued tickets
+ * @param charges the number of charges
+ * @param refunds the number of refunds
+ * @param cents the revenue after refunds
+ * @param price the price of a ticket, in cents
  */
 record Books(int tickets, int charges, int refunds, long cents, int price) {
 
-    /** Whether there is money for each ticket, and a ticket for all of the money. */
+    /** Whether the revenue matches the number of tickets. */
     @JsonProperty
     boolean balanced() {
         return cents == (long) tickets * price;

@@ -21,10 +21,10 @@ class BooksController {
 
     @GetMapping("/evening/books")
     Books evening() {
-        return books(evening.now().id());
+        return books(evening.current().id());
     }
 
-    /** Empty books for a show that does not exist. */
+    /** All totals are zero if the show does not exist. */
     @GetMapping("/{id}/books")
     Books books(@PathVariable long id) {
         return jdbc.sql("""

@@ -2,7 +2,7 @@ package io.coordination.sample.purchase;
 
 import io.coordination.state.StateDefinition;
 
-/** How far an order is. */
+/** The states of an order. */
 enum OrderState {
     RESERVED,
     PAID,
@@ -10,7 +10,7 @@ enum OrderState {
     EXPIRED,
     REFUNDED;
 
-    /** An order that is paid does not expire: the money is paid back. */
+    /** A paid order cannot expire. It can only be issued or refunded. */
     static final StateDefinition<OrderState, Void> ORDER = StateDefinition.<OrderState, Void>named("order")
             .initial(RESERVED)
             .ends(EXPIRED, REFUNDED)

@@ -14,43 +14,42 @@ import org.springframework.transaction.support.TransactionOperations;
 @Service
 class Payments {
 
-    /** What every seat costs. */
     static final int PRICE_IN_CENTS = 45_00;
 
-    private final CardCompany cards;
+    private final PaymentProvider provider;
     private final JdbcClient jdbc;
-    private final Stories stories;
+    private final Timelines timelines;
     private final DistributedLockManager locks;
     private final JdbcFencingGuard fence;
     private final TransactionOperations transactions;
 
     Payments(
-            CardCompany cards,
+            PaymentProvider provider,
             JdbcClient jdbc,
-            Stories stories,
+            Timelines timelines,
             DistributedLockManager locks,
             JdbcFencingGuard fence,
             TransactionOperations transactions) {
-        this.cards = cards;
+        this.provider = provider;
         this.jdbc = jdbc;
-        this.stories = stories;
+        this.timelines = timelines;
         this.locks = locks;
         this.fence = fence;
         this.transactions = transactions;
     }
 
     /**
-     * Completes when the card company has answered. It does not stop when nobody waits any more: money may be taken after the
-     * buyer was told of a time-out. The fencing guard refuses the charge once another instance has run the refund.
+     * Completes when the payment provider has responded. The provider ignores cancellation, so the card may be charged
+     * after the purchase has timed out. The fencing guard refuses the charge once another instance has run the refund.
      */
     @AtomicOperation(name = "charge", rollback = "refund", durable = true)
     CompletableFuture<Order> charge(Order order) {
         Lease seat = locks.current().orElseThrow();
-        return cards.ask(order.trouble()).thenApply(answered -> {
+        return provider.charge(order.fault()).thenApply(charged -> {
             transactions.executeWithoutResult(transaction -> {
                 fence.check(seat);
-                book(order);
-                stories.ran(order, "45 € charged");
+                recordCharge(order);
+                timelines.ran(order, "45 € charged");
             });
             return order;
         });
@@ -66,11 +65,11 @@ class Payments {
                         where purchase = :purchase
                         and not exists (select 1 from payment where purchase = :purchase and kind = 'REFUND')""").param("purchase", order.id()).update();
         if (refunded > 0) {
-            stories.undone(order, "45 € paid back");
+            timelines.undone(order, "45 € refunded");
         }
     }
 
-    private void book(Order order) {
+    private void recordCharge(Order order) {
         jdbc.sql("""
                         insert into payment (purchase, kind, seat_id, buyer, cents)
                         values (:purchase, 'CHARGE', :seat, :buyer, :cents)""")

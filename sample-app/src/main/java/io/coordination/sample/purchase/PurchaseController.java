@@ -28,19 +28,19 @@ class PurchaseController {
     private static final Logger LOG = LoggerFactory.getLogger(PurchaseController.class);
 
     private final Purchases purchases;
-    private final Stories stories;
+    private final Timelines timelines;
     private final AtomicOperationExecutor operations;
-    private final OrderBook orders;
+    private final OrderRepository orders;
     private final CrashSwitch crash;
 
     PurchaseController(
             Purchases purchases,
-            Stories stories,
+            Timelines timelines,
             AtomicOperationExecutor operations,
-            OrderBook orders,
+            OrderRepository orders,
             CrashSwitch crash) {
         this.purchases = purchases;
-        this.stories = stories;
+        this.timelines = timelines;
         this.operations = operations;
         this.orders = orders;
         this.crash = crash;
@@ -49,54 +49,54 @@ class PurchaseController {
     /**
      * The events of a purchase request so far.
      *
-     * @param state of its latest order; null if it never got a seat
-     * @param over whether no step and no rollback is still to come
+     * @param state the state of its latest order; null if it never got a seat
+     * @param finished whether all steps and rollbacks have ended
      */
-    record Story(@Nullable OrderState state, boolean over, List<Stories.Entry> entries) {}
+    record Timeline(@Nullable OrderState state, boolean finished, List<Timelines.Entry> entries) {}
 
-    /** A client that got no answer may repeat the request with the same key, at any instance. The location leads to the story. */
+    /** A client that got no response may retry with the same key, on any instance. The Location header links to the timeline. */
     @PostMapping("/api/seats/{id}/purchase")
     Receipt buy(
             @PathVariable long id,
             @RequestParam @NotBlank @Size(max = 60) String buyer,
-            @RequestParam(defaultValue = "NONE") Trouble trouble,
+            @RequestParam(defaultValue = "NONE") Fault fault,
             @RequestHeader(name = "Idempotency-Key", required = false) @Pattern(regexp = "[\\w-]{1,60}") @Nullable
                     String key,
             HttpServletRequest http,
             HttpServletResponse response) {
-        if (trouble == Trouble.CRASH_AFTER_CHARGE) {
+        if (fault == Fault.CRASH_AFTER_CHARGE) {
             crash.requireAllowed(http);
         }
-        var request = new PurchaseRequest(key == null ? UUID.randomUUID().toString() : key, id, buyer, trouble);
+        var request = new PurchaseRequest(key == null ? UUID.randomUUID().toString() : key, id, buyer, fault);
         response.setHeader(HttpHeaders.LOCATION, "/api/purchases/" + request.key());
         try {
             Receipt receipt = purchases.buy(request);
-            recordAnswer(request, "the seat is yours");
+            recordResponse(request, "the seat is yours");
             return receipt;
         } catch (RuntimeException failure) {
-            recordAnswer(request, PurchaseProblems.words(failure));
+            recordResponse(request, PurchaseExceptionHandler.message(failure));
             throw failure;
         }
     }
 
     @GetMapping("/api/purchases/{key}")
-    ResponseEntity<Story> story(@PathVariable String key) {
-        // Read before the entries, so that a story that is over has all of them
+    ResponseEntity<Timeline> timeline(@PathVariable String key) {
+        // Check this before reading the entries, so that a finished timeline is complete
         boolean runsHere = operations.find(Purchases.OPERATION + ":" + key).isPresent();
-        OrderState state = stories.latestOrder(key).flatMap(orders::state).orElse(null);
-        boolean over = !runsHere && state != OrderState.RESERVED && state != OrderState.PAID;
-        List<Stories.Entry> entries = stories.entries(key);
+        OrderState state = timelines.latestOrder(key).flatMap(orders::state).orElse(null);
+        boolean finished = !runsHere && state != OrderState.RESERVED && state != OrderState.PAID;
+        List<Timelines.Entry> entries = timelines.entries(key);
         return entries.isEmpty()
                 ? ResponseEntity.notFound().build()
-                : ResponseEntity.ok(new Story(state, over, entries));
+                : ResponseEntity.ok(new Timeline(state, finished, entries));
     }
 
-    /** The buyer must get the answer even if it cannot be recorded. */
-    private void recordAnswer(PurchaseRequest request, String answer) {
+    /** The buyer must get the response even if it cannot be recorded. */
+    private void recordResponse(PurchaseRequest request, String message) {
         try {
-            stories.told(request, answer);
+            timelines.responded(request, message);
         } catch (DataAccessException e) {
-            LOG.warn("The answer to the request {} is missing from its story.", request.key(), e);
+            LOG.warn("The response to the request {} is missing from its timeline.", request.key(), e);
         }
     }
 }

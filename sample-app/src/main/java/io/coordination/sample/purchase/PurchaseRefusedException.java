@@ -5,7 +5,7 @@ import io.coordination.sample.sale.SaleOutcome.NoSuchSeat;
 import io.coordination.sample.sale.SaleOutcome.Refused;
 import org.springframework.http.HttpStatus;
 
-/** Thrown by a step of a purchase that cannot be done. The message is for the buyer. */
+/** Thrown when a step of a purchase fails. The message is shown to the buyer. */
 final class PurchaseRefusedException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
@@ -21,8 +21,8 @@ final class PurchaseRefusedException extends RuntimeException {
         return status;
     }
 
-    /** Throws unless the seat is the buyer's: so a step fails, and with it the purchase. */
-    static void unlessDone(SaleOutcome outcome) {
+    /** Fails the step, and so the purchase, unless the buyer got the seat. */
+    static void throwUnlessDone(SaleOutcome outcome) {
         if (outcome instanceof Refused refused) {
             throw new PurchaseRefusedException(HttpStatus.CONFLICT, refused.reason());
         }

@@ -9,8 +9,9 @@ import java.util.concurrent.CompletionException;
 import org.springframework.stereotype.Service;
 
 /**
- * Sells seats. A purchase is a durable operation, and so is each of its steps. If a step fails or the time is up, the steps are undone
- * in reverse order, under the lock of the seat. If the instance dies, another instance runs the same rollbacks.
+ * Sells seats. A purchase is a durable operation, and so is each of its steps. If a step fails or the purchase times
+ * out, the steps are undone in reverse order, under the lock of the seat. If the instance dies, another instance runs
+ * the same rollbacks.
  */
 @Service
 class Purchases {
@@ -21,8 +22,8 @@ class Purchases {
     private final Reservations reservations;
     private final Payments payments;
     private final Tickets tickets;
-    private final OrderBook orders;
-    private final Stories stories;
+    private final OrderRepository orders;
+    private final Timelines timelines;
     private final CrashSwitch crash;
 
     Purchases(
@@ -30,21 +31,21 @@ class Purchases {
             Reservations reservations,
             Payments payments,
             Tickets tickets,
-            OrderBook orders,
-            Stories stories,
+            OrderRepository orders,
+            Timelines timelines,
             CrashSwitch crash) {
         this.operations = operations;
         this.reservations = reservations;
         this.payments = payments;
         this.tickets = tickets;
         this.orders = orders;
-        this.stories = stories;
+        this.timelines = timelines;
         this.crash = crash;
     }
 
     /**
-     * If a request with the same key has succeeded on any instance, the caller gets its receipt, and the body does not run. The two
-     * time-outs together are shorter than web servers and clients wait for an answer.
+     * If a request with the same key has succeeded on any instance, the caller gets its receipt, and the body does not
+     * run. The two timeouts together are shorter than the usual timeouts of web servers and clients.
      */
     @AtomicOperation(
             name = OPERATION,
@@ -56,19 +57,19 @@ class Purchases {
     @WithLock(name = "seat", key = "#request.seatId")
     Receipt buy(PurchaseRequest request) {
         String attempt = operations.current().orElseThrow().attemptId();
-        var order = new Order(attempt, request.key(), request.seatId(), request.buyer(), request.trouble());
+        var order = new Order(attempt, request.key(), request.seatId(), request.buyer(), request.fault());
         reservations.reserve(order);
         await(payments.charge(order));
         orders.move(order.id(), OrderState.PAID);
-        if (order.trouble() == Trouble.CRASH_AFTER_CHARGE) {
-            stories.crashed(order);
+        if (order.fault() == Fault.CRASH_AFTER_CHARGE) {
+            timelines.crashed(order);
             crash.halt();
         }
         tickets.issue(order);
         return new Receipt(order.id(), order.seatId(), order.buyer(), Payments.PRICE_IN_CENTS);
     }
 
-    /** The future fails at the time-out, so the buyer is told at once. The rollbacks wait until the card company has answered. */
+    /** The future fails at the timeout, so the buyer gets a response at once. The rollbacks wait for the payment provider. */
     private static void await(CompletableFuture<Order> step) {
         try {
             step.join();

@@ -3,14 +3,14 @@ package io.coordination.sample.purchase;
 import io.coordination.annotation.AtomicOperation;
 import io.coordination.jdbc.JdbcFencingGuard;
 import io.coordination.lock.DistributedLockManager;
-import io.coordination.sample.news.Reporter;
-import io.coordination.sample.news.SeatNews.What;
+import io.coordination.sample.news.SeatNewsReporter;
+import io.coordination.sample.news.SeatNews.Change;
 import io.coordination.sample.sale.CheckThenAct;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
-/** The first step of a purchase: nobody else gets the seat meanwhile. */
+/** The first step of a purchase: reserves the seat for the buyer. */
 @Service
 class Reservations {
 
@@ -18,23 +18,23 @@ class Reservations {
     private final JdbcClient jdbc;
     private final DistributedLockManager locks;
     private final JdbcFencingGuard fence;
-    private final Stories stories;
-    private final Reporter news;
-    private final OrderBook orders;
+    private final Timelines timelines;
+    private final SeatNewsReporter news;
+    private final OrderRepository orders;
 
     Reservations(
             CheckThenAct seats,
             JdbcClient jdbc,
             DistributedLockManager locks,
             JdbcFencingGuard fence,
-            Stories stories,
-            Reporter news,
-            OrderBook orders) {
+            Timelines timelines,
+            SeatNewsReporter news,
+            OrderRepository orders) {
         this.seats = seats;
         this.jdbc = jdbc;
         this.locks = locks;
         this.fence = fence;
-        this.stories = stories;
+        this.timelines = timelines;
         this.news = news;
         this.orders = orders;
     }
@@ -43,13 +43,13 @@ class Reservations {
     @Transactional
     void reserve(Order order) {
         fence.check(locks.current().orElseThrow());
-        PurchaseRefusedException.unlessDone(seats.reserveIn(order.id(), order.seatId(), order.buyer()));
+        PurchaseRefusedException.throwUnlessDone(seats.reserveIn(order.id(), order.seatId(), order.buyer()));
         orders.begin(order);
-        stories.ran(order, "seat reserved");
-        news.report(order.id(), order.seatId(), What.RESERVED);
+        timelines.ran(order, "seat reserved");
+        news.report(order.id(), order.seatId(), Change.RESERVED);
     }
 
-    /** Touches no reservation but the one of this purchase: not an earlier one of the buyer, and not somebody else's. */
+    /** Releases only the reservation that this purchase made. An earlier reservation stays, even if it is the same buyer's. */
     @Transactional
     void release(Order order) {
         if (orders.state(order.id()).isEmpty()) {
@@ -63,11 +63,11 @@ class Reservations {
                 .param("seat", order.seatId())
                 .param("purchase", order.id())
                 .update();
-        // It is undone last: whatever was paid is paid back by now.
-        orders.giveUp(order.id());
+        // This step is rolled back last, so any charge has already been refunded.
+        orders.cancel(order.id());
         if (released > 0) {
-            stories.undone(order, "seat free again");
-            news.report(order.id(), order.seatId(), What.FREE_AGAIN);
+            timelines.undone(order, "seat free again");
+            news.report(order.id(), order.seatId(), Change.FREE_AGAIN);
         }
     }
 }

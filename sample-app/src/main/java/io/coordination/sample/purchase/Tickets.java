@@ -3,8 +3,8 @@ package io.coordination.sample.purchase;
 import io.coordination.annotation.AtomicOperation;
 import io.coordination.jdbc.JdbcFencingGuard;
 import io.coordination.lock.DistributedLockManager;
-import io.coordination.sample.news.Reporter;
-import io.coordination.sample.news.SeatNews.What;
+import io.coordination.sample.news.SeatNewsReporter;
+import io.coordination.sample.news.SeatNews.Change;
 import io.coordination.sample.sale.CheckThenAct;
 import org.springframework.http.HttpStatus;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -19,23 +19,23 @@ class Tickets {
     private final JdbcClient jdbc;
     private final DistributedLockManager locks;
     private final JdbcFencingGuard fence;
-    private final Stories stories;
-    private final Reporter news;
-    private final OrderBook orders;
+    private final Timelines timelines;
+    private final SeatNewsReporter news;
+    private final OrderRepository orders;
 
     Tickets(
             CheckThenAct seats,
             JdbcClient jdbc,
             DistributedLockManager locks,
             JdbcFencingGuard fence,
-            Stories stories,
-            Reporter news,
-            OrderBook orders) {
+            Timelines timelines,
+            SeatNewsReporter news,
+            OrderRepository orders) {
         this.seats = seats;
         this.jdbc = jdbc;
         this.locks = locks;
         this.fence = fence;
-        this.stories = stories;
+        this.timelines = timelines;
         this.news = news;
         this.orders = orders;
     }
@@ -44,18 +44,21 @@ class Tickets {
     @Transactional
     void issue(Order order) {
         fence.check(locks.current().orElseThrow());
-        PurchaseRefusedException.unlessDone(seats.sell(order.seatId(), order.buyer(), order.id()));
-        if (order.trouble() == Trouble.OUT_OF_PAPER) {
+        PurchaseRefusedException.throwUnlessDone(seats.sell(order.seatId(), order.buyer(), order.id()));
+        if (order.fault() == Fault.OUT_OF_PAPER) {
             throw new PurchaseRefusedException(
                     HttpStatus.SERVICE_UNAVAILABLE,
-                    "The printer is out of paper. Your money was paid back, the seat is free again.");
+                    "The printer is out of paper. Your payment was refunded, and the seat is free again.");
         }
         orders.move(order.id(), OrderState.ISSUED);
-        stories.ran(order, "ticket issued");
-        news.report(order.id(), order.seatId(), What.SOLD);
+        timelines.ran(order, "ticket issued");
+        news.report(order.id(), order.seatId(), Change.SOLD);
     }
 
-    /** The last step needs a rollback too: the time may be up, or the instance may die, before the purchase has succeeded. */
+    /**
+     * The last step needs a rollback too: the purchase may time out, or the instance may die, before the purchase has
+     * succeeded.
+     */
     @Transactional
     void recall(Order order) {
         fence.check(locks.current().orElseThrow());
@@ -63,8 +66,8 @@ class Tickets {
                 .param("purchase", order.id())
                 .update();
         if (recalled > 0) {
-            stories.undone(order, "ticket recalled");
-            news.report(order.id(), order.seatId(), What.RECALLED);
+            timelines.undone(order, "ticket recalled");
+            news.report(order.id(), order.seatId(), Change.RECALLED);
         }
     }
 }

@@ -2,13 +2,13 @@ package io.coordination.sample.rush;
 
 import java.time.Duration;
 
-/** One request of one buyer for one seat, at one instance. */
-record Attempt(String instance, String buyer, Answer answer, Duration took) {
+/** A buyer's request for a seat, with the instance that served it. */
+record Attempt(String instance, String buyer, Outcome outcome, Duration duration) {
 
-    enum Answer {
+    enum Outcome {
         SOLD,
         TAKEN,
-        /** Neither: an error, or no answer at all. */
+        /** An error, or no response. */
         FAILED
     }
 }

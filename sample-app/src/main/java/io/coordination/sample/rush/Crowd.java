@@ -1,7 +1,7 @@
 package io.coordination.sample.rush;
 
 import io.coordination.sample.instance.Instances;
-import io.coordination.sample.rush.Attempt.Answer;
+import io.coordination.sample.rush.Attempt.Outcome;
 import io.coordination.sample.show.Seat;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
@@ -23,14 +23,14 @@ import org.springframework.beans.factory.DisposableBean;
 import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 import org.springframework.stereotype.Component;
 
-/** Sends buyers to the counters of all instances, many at a time. All who want a seat ask for it at once. */
+/** Simulates buyers, who send HTTP requests to all instances. All requests for one seat are sent concurrently. */
 @Component
 class Crowd implements DisposableBean {
 
-    /** Makes 64 buyers at a time, fewer than one web server has threads: the page is served meanwhile. */
-    private static final int SEATS_AT_A_TIME = 2;
+    /** Two seats mean 64 concurrent requests. A web server has more threads than that, so the page stays responsive. */
+    private static final int CONCURRENT_SEATS = 2;
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final Instances instances;
     private final ExecutorService threads = Executors.newFixedThreadPool(2, new CustomizableThreadFactory("crowd-"));
@@ -43,14 +43,14 @@ class Crowd implements DisposableBean {
         this.instances = instances;
     }
 
-    /** What all of them were told; completes when the last one has left. Each of these instances gets as many. */
-    CompletableFuture<List<Attempt>> send(RushKind kind, List<HotSeat> seats, List<String> counters) {
-        var next = new ConcurrentLinkedQueue<>(seats);
+    /** Spreads the requests evenly over the given instances, and completes when all have ended. */
+    CompletableFuture<List<Attempt>> send(RushKind kind, List<ContestedSeat> seats, List<String> targets) {
+        var remaining = new ConcurrentLinkedQueue<>(seats);
         var attempts = new ConcurrentLinkedQueue<Attempt>();
-        var lanes = Stream.generate(() -> askForNext(kind, next, counters, attempts))
-                .limit(SEATS_AT_A_TIME)
+        var workers = Stream.generate(() -> requestNextSeat(kind, remaining, targets, attempts))
+                .limit(CONCURRENT_SEATS)
                 .toArray(CompletableFuture<?>[]::new);
-        return CompletableFuture.allOf(lanes).thenApply(all -> List.copyOf(attempts));
+        return CompletableFuture.allOf(workers).thenApply(all -> List.copyOf(attempts));
     }
 
     @Override
@@ -59,40 +59,40 @@ class Crowd implements DisposableBean {
         threads.awaitTermination(1, TimeUnit.SECONDS);
     }
 
-    private CompletableFuture<@Nullable Void> askForNext(
-            RushKind kind, Queue<HotSeat> seats, List<String> counters, Queue<Attempt> attempts) {
-        HotSeat next = seats.poll();
+    private CompletableFuture<@Nullable Void> requestNextSeat(
+            RushKind kind, Queue<ContestedSeat> seats, List<String> targets, Queue<Attempt> attempts) {
+        ContestedSeat next = seats.poll();
         if (next == null) {
             return CompletableFuture.completedFuture(null);
         }
         List<String> buyers = next.buyers();
         var all = IntStream.range(0, buyers.size())
-                .mapToObj(i -> ask(kind, counters.get(i % counters.size()), buyers.get(i), next.seat())
+                .mapToObj(i -> requestSeat(kind, targets.get(i % targets.size()), buyers.get(i), next.seat())
                         .thenAccept(attempts::add))
                 .toArray(CompletableFuture<?>[]::new);
-        return CompletableFuture.allOf(all).thenCompose(done -> askForNext(kind, seats, counters, attempts));
+        return CompletableFuture.allOf(all).thenCompose(done -> requestNextSeat(kind, seats, targets, attempts));
     }
 
-    private CompletableFuture<Attempt> ask(RushKind kind, String instance, String buyer, Seat seat) {
+    private CompletableFuture<Attempt> requestSeat(RushKind kind, String instance, String buyer, Seat seat) {
         String path = kind.path(seat.id()) + "?buyer=" + URLEncoder.encode(buyer, StandardCharsets.UTF_8);
         var request = HttpRequest.newBuilder(instances.address(instance, path))
                 .POST(HttpRequest.BodyPublishers.noBody())
-                .timeout(PATIENCE)
+                .timeout(TIMEOUT)
                 .build();
         long start = System.nanoTime();
         return client.sendAsync(request, HttpResponse.BodyHandlers.discarding())
                 .handle((response, failure) -> new Attempt(
                         instance,
                         buyer,
-                        response == null ? Answer.FAILED : answer(response.statusCode()),
+                        response == null ? Outcome.FAILED : outcome(response.statusCode()),
                         Duration.ofNanos(System.nanoTime() - start)));
     }
 
-    private static Answer answer(int status) {
+    private static Outcome outcome(int status) {
         return switch (status) {
-            case 200 -> Answer.SOLD;
-            case 409 -> Answer.TAKEN;
-            default -> Answer.FAILED;
+            case 200 -> Outcome.SOLD;
+            case 409 -> Outcome.TAKEN;
+            default -> Outcome.FAILED;
         };
     }
 }

@@ -1,7 +1,7 @@
 package io.coordination.sample.rush;
 
 import io.coordination.annotation.WithLock;
-import io.coordination.sample.instance.Everyone;
+import io.coordination.sample.instance.InstancesClient;
 import io.coordination.sample.show.Show;
 import io.coordination.sample.show.Shows;
 import java.time.Duration;
@@ -12,30 +12,30 @@ import org.springframework.stereotype.Service;
 import org.springframework.web.server.ResponseStatusException;
 import tools.jackson.databind.JsonNode;
 
-/** Opens a show, lets a crowd in at all instances, and counts afterwards what was sold. */
+/** Runs a rush: creates a show, sends concurrent buyers to all instances, and counts the sold tickets. */
 @Service
 class Rush {
 
     private final Shows shows;
-    private final Everyone everyone;
+    private final InstancesClient client;
     private final Crowd crowd;
     private final RushBoard board;
 
-    Rush(Shows shows, Everyone everyone, Crowd crowd, RushBoard board) {
+    Rush(Shows shows, InstancesClient client, Crowd crowd, RushBoard board) {
         this.shows = shows;
-        this.everyone = everyone;
+        this.client = client;
         this.crowd = crowd;
         this.board = board;
     }
 
-    /** Two rushes at a time would disturb each other's times: a second one is refused at once, at whatever instance. */
+    /** Concurrent rushes would distort each other's timings, so a second rush on any instance is refused at once. */
     @WithLock(name = "rush", waitAtMost = "0s")
     RushResult run(RushKind kind, int buyers, int seats) {
-        List<String> counters = open();
-        Show show = shows.open("Rush", seats);
+        List<String> targets = readyInstances();
+        Show show = shows.create("Rush", seats);
         board.started(new RushBoard.Running(kind, show.id()));
         try {
-            RushResult result = send(kind, buyers, counters, show);
+            RushResult result = send(kind, buyers, targets, show);
             board.add(result).ifPresent(dropped -> shows.remove(dropped.show()));
             return result;
         } finally {
@@ -43,9 +43,8 @@ class Rush {
         }
     }
 
-    /** The instances that can sell now. The crowd sees which counters are open before it chooses. */
-    private List<String> open() {
-        var ready = everyone.ask("/actuator/health/readiness", JsonNode.class).join();
+    private List<String> readyInstances() {
+        var ready = client.getFromAll("/actuator/health/readiness", JsonNode.class).join();
         if (ready.isEmpty()) {
             throw new ResponseStatusException(
                     HttpStatus.SERVICE_UNAVAILABLE, "No instance of the box office is ready. Try again in a moment.");
@@ -53,11 +52,11 @@ class Rush {
         return List.copyOf(ready.keySet());
     }
 
-    private RushResult send(RushKind kind, int buyers, List<String> counters, Show show) {
-        List<HotSeat> seats = HotSeat.of(show.seats(), buyers);
+    private RushResult send(RushKind kind, int buyers, List<String> targets, Show show) {
+        List<ContestedSeat> seats = ContestedSeat.of(show.seats(), buyers);
         Instant startedAt = Instant.now();
         long start = System.nanoTime();
-        List<Attempt> attempts = crowd.send(kind, seats, counters).join();
+        List<Attempt> attempts = crowd.send(kind, seats, targets).join();
         Duration duration = Duration.ofNanos(System.nanoTime() - start);
         Show afterwards = shows.find(show.id()).orElseThrow();
         return RushResult.of(kind, afterwards, startedAt, buyers, attempts, duration);

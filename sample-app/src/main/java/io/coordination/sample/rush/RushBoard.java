@@ -10,24 +10,22 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/**
- * The rush that this instance leads, and the results of the last ones it led, newest first. In memory: a restart forgets them.
- */
+/** The running rush and the latest results of this instance, newest first. A restart clears them. */
 @Component
 class RushBoard {
 
-    private static final int KEPT = 20;
+    private static final int MAX_RESULTS = 20;
 
     private final Deque<RushResult> results = new ArrayDeque<>();
     private @Nullable Running running;
 
-    /** A rush that is on. */
+    /** A rush in progress. */
     record Running(RushKind kind, long show) {}
 
-    /** What the page shows. */
+    /** A snapshot for the page. */
     record View(@Nullable Running running, List<RushResult> results) {
 
-        /** One view of the boards of all instances. */
+        /** Merges the boards of all instances. */
         static View of(Collection<View> boards) {
             return new View(
                     boards.stream()
@@ -38,7 +36,7 @@ class RushBoard {
                     boards.stream()
                             .flatMap(board -> board.results().stream())
                             .sorted(Comparator.comparing(RushResult::startedAt).reversed())
-                            .limit(KEPT)
+                            .limit(MAX_RESULTS)
                             .toList());
         }
     }
@@ -55,9 +53,9 @@ class RushBoard {
         running = null;
     }
 
-    /** Adds a result, and returns the one that had to make room for it. */
+    /** Adds a result, and returns the oldest result if it was evicted. */
     synchronized Optional<RushResult> add(RushResult result) {
         results.addFirst(result);
-        return results.size() > KEPT ? Optional.of(results.removeLast()) : Optional.empty();
+        return results.size() > MAX_RESULTS ? Optional.of(results.removeLast()) : Optional.empty();
     }
 }

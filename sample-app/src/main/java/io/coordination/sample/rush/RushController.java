@@ -1,6 +1,6 @@
 package io.coordination.sample.rush;
 
-import io.coordination.sample.instance.Everyone;
+import io.coordination.sample.instance.InstancesClient;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import java.util.concurrent.CompletableFuture;
@@ -14,15 +14,15 @@ class RushController {
 
     private final Rush rush;
     private final RushBoard board;
-    private final Everyone everyone;
+    private final InstancesClient client;
 
-    RushController(Rush rush, RushBoard board, Everyone everyone) {
+    RushController(Rush rush, RushBoard board, InstancesClient client) {
         this.rush = rush;
         this.board = board;
-        this.everyone = everyone;
+        this.client = client;
     }
 
-    /** Answers when the rush is over. */
+    /** Responds when the rush has ended. */
     @PostMapping("/api/rush")
     RushResult run(
             @RequestParam boolean locked,
@@ -31,15 +31,15 @@ class RushController {
         return rush.run(locked ? RushKind.WITH_LOCK : RushKind.WITHOUT_LOCK, buyers, seats);
     }
 
-    /** Those of all instances: a page shows the rush whichever instance leads it. */
+    /** Merges the rushes of all instances, so that every page shows a rush no matter which instance runs it. */
     @GetMapping("/api/rushes")
     CompletableFuture<RushBoard.View> rushes() {
-        return everyone.ask("/api/rushes/here", RushBoard.View.class)
+        return client.getFromAll("/api/rushes/local", RushBoard.View.class)
                 .thenApply(boards -> RushBoard.View.of(boards.values()));
     }
 
-    @GetMapping("/api/rushes/here")
-    RushBoard.View rushesHere() {
+    @GetMapping("/api/rushes/local")
+    RushBoard.View localRushes() {
         return board.view();
     }
 }

@@ -1,18 +1,18 @@
 package io.coordination.sample.rush;
 
-/** At which counter the buyers of a rush are served. */
+/** Whether the buyers of a rush use the endpoint with the lock or without it. */
 enum RushKind {
     WITHOUT_LOCK("purchase-without-lock"),
     WITH_LOCK("purchase-with-lock");
 
-    private final String counter;
+    private final String endpoint;
 
-    RushKind(String counter) {
-        this.counter = counter;
+    RushKind(String endpoint) {
+        this.endpoint = endpoint;
     }
 
-    /** Where one of these buyers asks for a seat. */
+    /** The path for buying a seat in this kind of rush. */
     String path(long seatId) {
-        return "/api/seats/" + seatId + "/" + counter;
+        return "/api/seats/" + seatId + "/" + endpoint;
     }
 }

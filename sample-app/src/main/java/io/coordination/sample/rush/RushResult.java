@@ -1,6 +1,6 @@
 package io.coordination.sample.rush;
 
-import io.coordination.sample.rush.Attempt.Answer;
+import io.coordination.sample.rush.Attempt.Outcome;
 import io.coordination.sample.show.Show;
 import java.time.Duration;
 import java.time.Instant;
@@ -10,22 +10,22 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * What came of a rush.
+ * The result of a rush.
  *
- * @param show the show it was for; it has no other buyers
- * @param buyers how many came
- * @param seats how many seats there were
- * @param seatsSold how many of them were sold, once or more often
- * @param seatsSoldTwice how many of them were sold more than once
- * @param tickets how many tickets were sold for them
- * @param soldBy how many of these were sold by each instance, as far as buyers were told
- * @param buyersServed how many buyers got a ticket
- * @param buyersRefused how many went home without one
- * @param requests how many requests they made
- * @param failures how many of these were answered neither yes nor no
- * @param durationMillis from the first request to the last answer
- * @param p50Millis half of the requests took at most as long
- * @param p99Millis 99 of 100 requests took at most as long
+ * @param show the id of the show, which was created only for this rush
+ * @param buyers the number of buyers
+ * @param seats the number of seats
+ * @param seatsSold the seats that were sold at least once
+ * @param seatsSoldTwice the seats that were sold more than once
+ * @param tickets the number of sold tickets
+ * @param soldBy the successful responses of each instance
+ * @param buyersServed the buyers who got a ticket
+ * @param buyersRefused the buyers who got no ticket
+ * @param requests the number of requests
+ * @param failures the requests that got an error or no response
+ * @param durationMillis the time from the first request to the last response
+ * @param p50Millis the median response time
+ * @param p99Millis the 99th percentile of the response times
  */
 record RushResult(
         RushKind kind,
@@ -48,11 +48,11 @@ record RushResult(
     static RushResult of(
             RushKind kind, Show show, Instant startedAt, int buyers, List<Attempt> attempts, Duration duration) {
         int served = (int) attempts.stream()
-                .filter(attempt -> attempt.answer() == Answer.SOLD)
+                .filter(attempt -> attempt.outcome() == Outcome.SOLD)
                 .map(Attempt::buyer)
                 .distinct()
                 .count();
-        List<Duration> sorted = attempts.stream().map(Attempt::took).sorted().toList();
+        List<Duration> sorted = attempts.stream().map(Attempt::duration).sorted().toList();
         return new RushResult(
                 kind,
                 show.id(),
@@ -67,20 +67,20 @@ record RushResult(
                 buyers - served,
                 attempts.size(),
                 (int) attempts.stream()
-                        .filter(attempt -> attempt.answer() == Answer.FAILED)
+                        .filter(attempt -> attempt.outcome() == Outcome.FAILED)
                         .count(),
                 millis(duration),
                 millis(percentile(sorted, 50)),
                 millis(percentile(sorted, 99)));
     }
 
-    /** An instance that sold nothing is there as well. */
+    /** Includes instances that sold nothing. */
     private static Map<String, Long> soldBy(List<Attempt> attempts) {
         return attempts.stream()
                 .collect(Collectors.groupingBy(
                         Attempt::instance,
                         TreeMap::new,
-                        Collectors.filtering(attempt -> attempt.answer() == Answer.SOLD, Collectors.counting())));
+                        Collectors.filtering(attempt -> attempt.outcome() == Outcome.SOLD, Collectors.counting())));
     }
 
     private static Duration percentile(List<Duration> sorted, int percent) {

@@ -1,4 +1,4 @@
-/** Many buyers at once, over HTTP, and what came of it. */
+/** The rush: a load test in which many buyers request the same seats over HTTP. */
 @NullMarked
 package io.coordination.sample.rush;
 

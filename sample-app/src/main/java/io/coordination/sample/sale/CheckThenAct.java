@@ -11,8 +11,9 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
 /**
- * The rules of the house, written the way most code is: look whether the seat is free, then act. That is right as long as
- * nobody acts between the two. Nothing in the database prevents it: no unique constraint, no version, no {@code for update}.
+ * Sells and reserves seats by check-then-act: it checks that the seat is free, then writes. That is correct only if no
+ * other caller writes in between. The database does not prevent the race: there is no unique constraint, version or
+ * {@code for update}.
  */
 @Repository
 public class CheckThenAct {
@@ -32,7 +33,7 @@ public class CheckThenAct {
     /**
      * Sells the seat if it is free, or reserved for this buyer.
      *
-     * @param purchase to which the ticket belongs; null if to none
+     * @param purchase the id of the ticket's purchase, or null for a ticket of a rush
      */
     public SaleOutcome sell(long seatId, String buyer, @Nullable String purchase) {
         return ifFree(
@@ -58,7 +59,10 @@ public class CheckThenAct {
                         where id = :seat""").param("seat", seatId).param("buyer", buyer).update());
     }
 
-    /** Reserves the seat if it is free. A reservation that the buyer has already stays what it is: it is not of this purchase. */
+    /**
+     * Reserves a free seat for a purchase. If the buyer already has a reservation, it stays unchanged, so a rollback
+     * keeps it.
+     */
     public SaleOutcome reserveIn(String purchase, long seatId, String buyer) {
         return ifFree(
                 seatId,
@@ -83,20 +87,20 @@ public class CheckThenAct {
                         .update());
     }
 
-    private SaleOutcome ifFree(long seatId, String buyer, Runnable act) {
-        Optional<Standing> standing = standing(seatId);
-        if (standing.isEmpty()) {
+    private SaleOutcome ifFree(long seatId, String buyer, Runnable action) {
+        Optional<Availability> availability = availability(seatId);
+        if (availability.isEmpty()) {
             return new NoSuchSeat(seatId);
         }
-        String reason = standing.get().whyNotFor(buyer);
+        String reason = availability.get().refusalFor(buyer);
         if (reason != null) {
             return new Refused(reason);
         }
-        act.run();
+        action.run();
         return new Done(seatId, buyer);
     }
 
-    private Optional<Standing> standing(long seatId) {
+    private Optional<Availability> availability(long seatId) {
         return jdbc.sql("""
                         select s.row_name, s.seat_number, s.reserved_by,
                                s.reserved_until > current_timestamp as reserved,
@@ -104,28 +108,28 @@ public class CheckThenAct {
                         from seat s
                         where s.id = :seat""")
                 .param("seat", seatId)
-                .query((row, number) -> Standing.of(row))
+                .query((row, number) -> Availability.of(row))
                 .optional();
     }
 
-    private record Standing(
+    private record Availability(
             String label, boolean sold, @Nullable String reservedBy) {
 
-        static Standing of(ResultSet row) throws SQLException {
-            return new Standing(
+        static Availability of(ResultSet row) throws SQLException {
+            return new Availability(
                     row.getString("row_name") + row.getInt("seat_number"),
                     row.getBoolean("sold"),
                     row.getBoolean("reserved") ? row.getString("reserved_by") : null);
         }
 
         @Nullable
-        String whyNotFor(String buyer) {
+        String refusalFor(String buyer) {
             if (sold) {
                 return "Seat " + label + " is sold.";
             }
             return reservedBy == null || reservedBy.equals(buyer)
                     ? null
-                    : "Seat " + label + " is reserved for somebody else.";
+                    : "Seat " + label + " is reserved for another buyer.";
         }
     }
 }

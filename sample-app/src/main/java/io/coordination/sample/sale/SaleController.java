@@ -19,33 +19,33 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/api/seats/{id}")
 class SaleController {
 
-    private final Counter counter;
+    private final TicketCounter counter;
 
-    SaleController(Counter counter) {
+    SaleController(TicketCounter counter) {
         this.counter = counter;
     }
 
     @PostMapping("/purchase-with-lock")
     ResponseEntity<?> buyWithLock(@PathVariable long id, @RequestParam @NotBlank @Size(max = 60) String buyer) {
-        return answer(counter.buyWithLock(id, buyer));
+        return toResponse(counter.buyWithLock(id, buyer));
     }
 
     @PostMapping("/purchase-without-lock")
     ResponseEntity<?> buyWithoutLock(@PathVariable long id, @RequestParam @NotBlank @Size(max = 60) String buyer) {
-        return answer(counter.buyWithoutLock(id, buyer));
+        return toResponse(counter.buyWithoutLock(id, buyer));
     }
 
     @PostMapping("/reservation")
     ResponseEntity<?> reserve(@PathVariable long id, @RequestParam @NotBlank @Size(max = 60) String buyer) {
-        return answer(counter.reserve(id, buyer));
+        return toResponse(counter.reserve(id, buyer));
     }
 
     @DeleteMapping("/reservation")
     ResponseEntity<?> release(@PathVariable long id, @RequestParam @NotBlank @Size(max = 60) String buyer) {
-        return answer(counter.release(id, buyer));
+        return toResponse(counter.release(id, buyer));
     }
 
-    private static ResponseEntity<?> answer(SaleOutcome outcome) {
+    private static ResponseEntity<?> toResponse(SaleOutcome outcome) {
         if (outcome instanceof Done done) {
             return ResponseEntity.ok(done);
         }

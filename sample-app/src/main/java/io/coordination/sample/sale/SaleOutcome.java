@@ -1,12 +1,12 @@
 package io.coordination.sample.sale;
 
-/** What came of a buyer's wish. */
+/** The outcome of an attempt to buy, reserve or release a seat. */
 public sealed interface SaleOutcome {
 
-    /** The buyer got what was asked for. */
+    /** The request succeeded. */
     record Done(long seatId, String buyer) implements SaleOutcome {}
 
-    /** Somebody else has the seat. */
+    /** The seat is sold, or reserved for another buyer. */
     record Refused(String reason) implements SaleOutcome {}
 
     record NoSuchSeat(long seatId) implements SaleOutcome {

@@ -8,7 +8,7 @@ import java.security.Signature;
 import java.util.Base64;
 import org.springframework.stereotype.Component;
 
-/** Signs tickets, so that they can be checked at the door. The key lives as long as the application. */
+/** Signs tickets, so that they can be verified at the entrance. Each start generates a new key. */
 @Component
 class TicketSigner {
 
@@ -26,7 +26,7 @@ class TicketSigner {
             signature.update((seatId + " " + buyer).getBytes(StandardCharsets.UTF_8));
             return Base64.getEncoder().encodeToString(signature.sign());
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("Signing a ticket failed although every Java runtime can do it.", e);
+            throw new IllegalStateException("The ticket could not be signed with Ed25519.", e);
         }
     }
 }

@@ -1,4 +1,4 @@
-/** Reserving and buying a seat: check, then act. With a lock, and without. */
+/** Reserves and sells seats by check-then-act, with and without a lock. */
 @NullMarked
 package io.coordination.sample.sale;
 

@@ -6,7 +6,7 @@ import org.springframework.beans.factory.InitializingBean;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.stereotype.Component;
 
-/** The show that people buy seats for on the page. The instance that starts first opens it. */
+/** The show whose seats visitors can buy on the page. The first instance to start creates it. */
 @Component
 public class EveningShow implements InitializingBean {
 
@@ -24,17 +24,17 @@ public class EveningShow implements InitializingBean {
     public void afterPropertiesSet() {
         if (shows.evening().isEmpty()) {
             try {
-                shows.openEvening(TITLE, SEATS);
+                shows.createEvening(TITLE, SEATS);
             } catch (DuplicateKeyException e) {
-                LOG.info("Another instance has opened the show \"{}\" at the same moment.", TITLE);
+                LOG.info("Another instance has created the show \"{}\" concurrently.", TITLE);
             }
         }
     }
 
-    /** The show as it stands now. */
-    public Show now() {
+    /** The show with the current status of its seats. */
+    public Show current() {
         return shows.evening()
                 .orElseThrow(() -> new IllegalStateException("The show \"" + TITLE
-                        + "\" is gone from the database. Restart the application, it opens a new one."));
+                        + "\" is missing from the database. Restart the application to create it again."));
     }
 }

@@ -1,11 +1,11 @@
 package io.coordination.sample.show;
 
 /**
- * One seat of a show.
+ * A seat of a show.
  *
- * @param id also the key of its lock
- * @param row letter of its row, the front one is A
- * @param number place in the row, from 1
- * @param sales how often it was sold
+ * @param id the id, which is also the key of the seat's lock
+ * @param row the letter of the row; A is the front row
+ * @param number the position in the row, starting at 1
+ * @param sales the number of tickets sold for this seat
  */
 public record Seat(long id, String row, int number, SeatStatus status, int sales) {}

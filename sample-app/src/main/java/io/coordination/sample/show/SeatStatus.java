@@ -1,10 +1,10 @@
 package io.coordination.sample.show;
 
-/** How a seat stands. */
+/** The status of a seat. */
 public enum SeatStatus {
     FREE,
     RESERVED,
     SOLD,
-    /** More than one sale was written for it: what the lock is there to prevent. */
+    /** Sold more than once. The lock prevents this. */
     SOLD_TWICE
 }

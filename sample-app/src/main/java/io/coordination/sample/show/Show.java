@@ -3,9 +3,9 @@ package io.coordination.sample.show;
 import java.util.List;
 
 /**
- * A show and its seats as they stand now.
+ * A snapshot of a show and its seats.
  *
- * @param seats from the front row to the back
+ * @param seats the seats, from the front row to the back
  */
 public record Show(long id, String title, List<Seat> seats) {
 
@@ -13,7 +13,7 @@ public record Show(long id, String title, List<Seat> seats) {
         seats = List.copyOf(seats);
     }
 
-    /** How many seats were sold, once or more often. */
+    /** How many seats were sold at least once. */
     public int seatsSold() {
         return (int) seats.stream().filter(seat -> seat.sales() > 0).count();
     }

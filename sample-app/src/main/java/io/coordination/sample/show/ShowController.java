@@ -20,7 +20,7 @@ class ShowController {
 
     @GetMapping("/evening")
     Show evening() {
-        return evening.now();
+        return evening.current();
     }
 
     @GetMapping("/{id}")

@@ -26,18 +26,18 @@ public class Shows {
         this.batches = batches;
     }
 
-    /** Opens a show with this many free seats. */
+    /** Creates a show with the given number of free seats. */
     @Transactional
-    public Show open(String title, int seats) {
+    public Show create(String title, int seats) {
         var id = new GeneratedKeyHolder();
         jdbc.sql("insert into show (title) values (:title)")
                 .param("title", title)
                 .update(id, "id");
         long showId = Objects.requireNonNull(id.getKeyAs(Long.class));
-        List<Object[]> places = IntStream.range(0, seats)
+        List<Object[]> rows = IntStream.range(0, seats)
                 .mapToObj(i -> new Object[] {showId, rowName(i / SEATS_PER_ROW), i % SEATS_PER_ROW + 1, i})
                 .toList();
-        batches.batchUpdate("insert into seat (show_id, row_name, seat_number, place) values (?, ?, ?, ?)", places);
+        batches.batchUpdate("insert into seat (show_id, row_name, seat_number, place) values (?, ?, ?, ?)", rows);
         return find(showId).orElseThrow();
     }
 
@@ -50,15 +50,15 @@ public class Shows {
                 .map(title -> new Show(showId, title, seats(showId)));
     }
 
-    /** Opens the show of this evening. The database sees to it that there is one, whoever comes at the same moment. */
+    /** Creates this evening's show. If two instances try concurrently, a primary key lets only one succeed. */
     @Transactional
-    public void openEvening(String title, int seats) {
+    public void createEvening(String title, int seats) {
         jdbc.sql("insert into evening (only_one, show_id) values (1, :show)")
-                .param("show", open(title, seats).id())
+                .param("show", create(title, seats).id())
                 .update();
     }
 
-    /** The show of this evening; empty if it has not been opened. */
+    /** This evening's show, or empty if it has not been created. */
     public Optional<Show> evening() {
         return jdbc.sql("select show_id from evening")
                 .query(Long.class)

@@ -1,4 +1,4 @@
-/** Shows and their seats, as the page shows them. */
+/** Shows and their seats. */
 @NullMarked
 package io.coordination.sample.show;
 

@@ -11,14 +11,14 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.mock.env.MockEnvironment;
 import org.springframework.mock.web.MockHttpServletRequest;
 
-/** These requests are refused before any other instance is asked. The system tests have a real crash. */
+/** These requests are refused before any other instance is contacted. The system tests cover a real crash. */
 class CrashSwitchTests {
 
     private final MockEnvironment environment = new MockEnvironment();
     private final MockHttpServletRequest request = new MockHttpServletRequest();
 
     @Test
-    void instancesThatShareAJvmDoNotCrash() {
+    void refusesCrashInSharedJvm() {
         environment.setProperty("box-office.allow-crash", "true");
 
         assertThat(refusal()).startsWith("All instances share one JVM");
@@ -32,7 +32,7 @@ class CrashSwitchTests {
     }
 
     @Test
-    void aRequestFromAnotherMachineIsRefused() {
+    void refusesRemoteRequest() {
         allowCrashes();
         request.setRemoteAddr("192.0.2.1");
 
@@ -40,7 +40,7 @@ class CrashSwitchTests {
     }
 
     @Test
-    void aRequestFromAnotherSiteIsRefused() {
+    void refusesCrossSiteRequest() {
         allowCrashes();
         request.addHeader(HttpHeaders.ORIGIN, "https://example.org");
 

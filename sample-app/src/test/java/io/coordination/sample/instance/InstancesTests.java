@@ -15,7 +15,7 @@ class InstancesTests {
             Map.of("box-b", URI.create("http://localhost:8081"), "box-a", URI.create("http://localhost:8080"));
 
     @Test
-    void anUnknownNameIsRefusedWithThoseThatThereAre() {
+    void unknownNameErrorListsValidNames() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new Instances("box-x", ADDRESSES, TIMEOUT))
                 .withMessageContaining("no instance \"box-x\"")
@@ -23,7 +23,7 @@ class InstancesTests {
     }
 
     @Test
-    void anInstanceIsFoundAtItsAddress() {
+    void resolvesPathAgainstInstanceAddress() {
         assertThat(new Instances("box-a", ADDRESSES, TIMEOUT).address("box-b", "/api/rushes"))
                 .isEqualTo(URI.create("http://localhost:8081/api/rushes"));
     }

@@ -7,7 +7,7 @@ import io.coordination.ProcessId;
 import io.coordination.causal.MessageObserver;
 import io.coordination.causal.MessageRefusedException.Reason;
 import io.coordination.causal.SynchronizerBuilder;
-import io.coordination.sample.news.SeatNews.What;
+import io.coordination.sample.news.SeatNews.Change;
 import io.coordination.spring.message.JsonPayloadCodec;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +17,7 @@ import tools.jackson.databind.json.JsonMapper;
 class NewsPublisherTests {
 
     @Test
-    void aSaleGoesOnIfNobodyCanBeToldOfIt() {
+    void refusedMessageDoesNotFailTheSale() {
         List<Reason> refused = new ArrayList<>();
         var observer = new MessageObserver() {
             @Override
@@ -28,7 +28,7 @@ class NewsPublisherTests {
         try (var notStarted = new SynchronizerBuilder(new ProcessId("box-a", 1), new JsonPayloadCodec(new JsonMapper()))
                 .observer(observer)
                 .build()) {
-            var news = new SeatNews(1, "A1", What.SOLD, "purchase", "box-a", 7);
+            var news = new SeatNews(1, "A1", Change.SOLD, "purchase", "box-a", 7);
 
             assertThatCode(() -> new NewsPublisher(notStarted).publish(news)).doesNotThrowAnyException();
         }

@@ -21,7 +21,7 @@ import org.springframework.test.context.bean.override.convention.TestBean;
 import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import org.springframework.test.web.servlet.assertj.MvcTestResult;
 
-/** One box office, and another one that does what the test says. */
+/** Tests one instance against a second instance that the test controls. */
 @SpringBootTest(properties = {"box=box-a", "spring.datasource.url=jdbc:h2:mem:competition;DB_CLOSE_DELAY=-1"})
 @AutoConfigureMockMvc
 @WithOtherInstance
@@ -37,24 +37,24 @@ class CompetitionTests {
     JdbcClient jdbc;
 
     @Autowired
-    Expiry expiry;
+    TimelineCleanup cleanup;
 
     @TestBean
-    CardCompany cards;
+    PaymentProvider provider;
 
-    static CardCompany cards() {
-        return new SlowCards();
+    static PaymentProvider provider() {
+        return new CallbackPaymentProvider();
     }
 
-    /** Lets something happen while the buyer pays. */
-    private static final class SlowCards extends CardCompany {
+    /** Runs a callback during the payment. */
+    private static final class CallbackPaymentProvider extends PaymentProvider {
 
-        Runnable meanwhile = () -> {};
+        Runnable callback = () -> {};
 
         @Override
-        CompletableFuture<Void> ask(Trouble trouble) {
-            meanwhile.run();
-            return super.ask(trouble);
+        CompletableFuture<Void> charge(Fault fault) {
+            callback.run();
+            return super.charge(fault);
         }
     }
 
@@ -62,8 +62,8 @@ class CompetitionTests {
     long seat;
 
     @BeforeEach
-    void openAShow() {
-        show = shows.open("Matinee", 1);
+    void createShow() {
+        show = shows.create("Matinee", 1);
         seat = show.seats().get(0).id();
         whilePaying(() -> {});
     }
@@ -76,14 +76,14 @@ class CompetitionTests {
     }
 
     @Test
-    void whoeverWaitedForTheSeatSeesThatItWasSoldMeanwhile(OtherInstance other) {
+    void waiterSeesThatTheSeatWasSold(OtherInstance other) {
         other.holds("seat", seat).untilAsked(() -> sellTo("bob"));
 
         assertThat(buy()).hasStatus(HttpStatus.CONFLICT).bodyText().contains("Seat A1 is sold.");
     }
 
     @Test
-    void whoeverLosesTheSeatWhilePayingGetsTheMoneyBack(OtherInstance other) {
+    void lostLeaseDuringPaymentIsRefunded(OtherInstance other) {
         whilePaying(() -> other.takesAway("seat", seat).untilAsked());
 
         MvcTestResult purchase = buy();
@@ -95,7 +95,7 @@ class CompetitionTests {
     }
 
     @Test
-    void nothingIsSoldWithoutTheOthers(OtherInstance other) {
+    void purchaseFailsWhileStoreIsUnavailable(OtherInstance other) {
         other.disconnects();
         assertThat(buy()).hasStatus(HttpStatus.SERVICE_UNAVAILABLE);
 
@@ -104,26 +104,26 @@ class CompetitionTests {
     }
 
     @Test
-    void onlyTheLeaderDeletesOldStories(OtherInstance other) {
+    void onlyTheLeaderDeletesOldTimelines(OtherInstance other) {
         other.leads("expiry");
-        String recent = storyOf(buy());
-        String old = storyOf(buy());
-        jdbc.sql("update story_entry set written_at = written_at - interval '61' minute where request_key = :key")
+        String recent = timelineOf(buy());
+        String old = timelineOf(buy());
+        jdbc.sql("update timeline_entry set written_at = written_at - interval '61' minute where request_key = :key")
                 .param("key", old.substring(old.lastIndexOf('/') + 1))
                 .update();
-        expiry.expire();
+        cleanup.expire();
         assertThat(http.get().uri(old)).hasStatusOk();
 
         other.stepsDown("expiry");
         await().untilAsserted(() -> {
-            expiry.expire();
+            cleanup.expire();
             assertThat(http.get().uri(old)).hasStatus(HttpStatus.NOT_FOUND);
         });
         assertThat(http.get().uri(recent)).hasStatusOk();
     }
 
     @Test
-    void aSeatIsReservedUnderItsLock(OtherInstance other) {
+    void reservationTakesTheSeatLock(OtherInstance other) {
         other.assertLocked("seat", seat, () -> reserve("ada"));
     }
 
@@ -131,20 +131,20 @@ class CompetitionTests {
         return http.post().uri("/api/seats/{id}/purchase?buyer=ada", seat).exchange();
     }
 
-    /** Until what was done is undone. */
+    /** Waits until the rollbacks have ended. */
     private void awaitEndOf(MvcTestResult purchase) {
-        await().untilAsserted(() -> assertThat(http.get().uri(storyOf(purchase)))
+        await().untilAsserted(() -> assertThat(http.get().uri(timelineOf(purchase)))
                 .bodyJson()
-                .extractingPath("$.over")
+                .extractingPath("$.finished")
                 .isEqualTo(true));
     }
 
-    private static String storyOf(MvcTestResult purchase) {
+    private static String timelineOf(MvcTestResult purchase) {
         return Objects.requireNonNull(purchase.getResponse().getHeader(HttpHeaders.LOCATION));
     }
 
-    private void whilePaying(Runnable meanwhile) {
-        ((SlowCards) cards).meanwhile = meanwhile;
+    private void whilePaying(Runnable callback) {
+        ((CallbackPaymentProvider) provider).callback = callback;
     }
 
     private void reserve(String buyer) {

@@ -13,7 +13,7 @@ class RushBoardTests {
     private final RushBoard board = new RushBoard();
 
     @Test
-    void theTwentyFirstResultDropsTheOldest() {
+    void evictsOldestResultWhenFull() {
         for (int show = 1; show <= 20; show++) {
             assertThat(board.add(result(show))).isEmpty();
         }
@@ -23,7 +23,7 @@ class RushBoardTests {
     }
 
     @Test
-    void aRushIsShownUntilItHasEnded() {
+    void showsRushUntilItEnds() {
         var rush = new RushBoard.Running(RushKind.WITH_LOCK, 7);
 
         board.started(rush);
@@ -34,7 +34,7 @@ class RushBoardTests {
     }
 
     @Test
-    void theBoardsOfAllInstancesAreOneWithTheLatestFirst() {
+    void mergesBoardsNewestFirst() {
         var running = new RushBoard.Running(RushKind.WITH_LOCK, 7);
         var early = new RushBoard.View(null, List.of(result(30), result(10)));
         var late = new RushBoard.View(running, List.of(result(40), result(20)));
@@ -44,7 +44,7 @@ class RushBoardTests {
     }
 
     private static RushResult result(long show) {
-        var attempt = new Attempt("box-a", "ada", Attempt.Answer.TAKEN, Duration.ofMillis(3));
+        var attempt = new Attempt("box-a", "ada", Attempt.Outcome.TAKEN, Duration.ofMillis(3));
         return RushResult.of(
                 RushKind.WITH_LOCK,
                 new Show(show, "Rush", List.of()),

@@ -1,8 +1,8 @@
 package io.coordination.sample.rush;
 
-import static io.coordination.sample.rush.Attempt.Answer.FAILED;
-import static io.coordination.sample.rush.Attempt.Answer.SOLD;
-import static io.coordination.sample.rush.Attempt.Answer.TAKEN;
+import static io.coordination.sample.rush.Attempt.Outcome.FAILED;
+import static io.coordination.sample.rush.Attempt.Outcome.SOLD;
+import static io.coordination.sample.rush.Attempt.Outcome.TAKEN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.sample.show.Seat;
@@ -47,7 +47,7 @@ class RushResultTests {
     }
 
     @Test
-    void percentilesAreTimesThatRequestsTook() {
+    void computesResponseTimePercentiles() {
         var attempts = IntStream.rangeClosed(1, 200)
                 .mapToObj(millis -> new Attempt("box-a", "ada", TAKEN, Duration.ofMillis(millis)))
                 .toList();

@@ -40,12 +40,10 @@ public class Chat implements WebSocketMessageBrokerConfigurer {
                 .setSelectorHeaderName("selector");
     }
 
-    /** Takes the login for the user, and keeps browsers from the topic of the staff. */
+    /** Uses the login as the user name, and lets only Bob use the staff topic. */
     @Override
-    public void configureClientInboundChannel(
-            ChannelRegistration
-                    registration) { // One thread keeps the order. With setPreserveReceiveOrder, Spring reaches only one
-        // session of a user
+    public void configureClientInboundChannel(ChannelRegistration registration) {
+        // A single thread keeps the order. With setPreserveReceiveOrder, Spring would reach only one session of a user.
         registration.taskExecutor().corePoolSize(1);
         registration.interceptors(new ChannelInterceptor() {
             @Override

@@ -2,12 +2,12 @@ package io.coordination.sample;
 
 import org.springframework.test.web.servlet.client.RestTestClient;
 
-/** 64 buyers who want 30 seats at all instances at once, whatever arbitrates. */
+/** A rush of 64 buyers for 30 seats with the lock, for the tests of each store. */
 final class LockedRush {
 
     private LockedRush() {}
 
-    static void sellsEverySeatOnce(RestTestClient http) {
+    static void assertSellsEverySeatOnce(RestTestClient http) {
         http.post()
                 .uri("/api/rush?locked=true&buyers=64&seats=30")
                 .exchange()

@@ -28,20 +28,20 @@ class PostgresTests {
 
     @DynamicPropertySource
     static void database(DynamicPropertyRegistry properties) throws IOException {
-        // Stops itself when the JVM ends, after the application has let go of it
+        // Its shutdown hook stops it when the JVM exits
         EmbeddedPostgres postgres = EmbeddedPostgres.start();
         properties.add("spring.datasource.url", () -> postgres.getJdbcUrl("postgres", "postgres"));
         properties.add("spring.datasource.username", () -> "postgres");
     }
 
     @Test
-    void withTheLockEverySeatIsSoldExactlyOnce() {
-        LockedRush.sellsEverySeatOnce(http);
+    void lockedRushSellsEverySeatOnce() {
+        LockedRush.assertSellsEverySeatOnce(http);
     }
 
     @Test
-    void aSeatIsReservedAndThenBought() {
-        var show = shows.open("Matinee", 1);
+    void reservedSeatCanBeBought() {
+        var show = shows.create("Matinee", 1);
         long seat = show.seats().get(0).id();
 
         http.post()
@@ -60,18 +60,18 @@ class PostgresTests {
     }
 
     @Test
-    void aPurchaseThatFailsIsUndone() {
-        var show = shows.open("Matinee", 1);
+    void failedPurchaseIsRolledBack() {
+        var show = shows.create("Matinee", 1);
         long seat = show.seats().get(0).id();
 
-        for (String trouble : List.of("OUT_OF_PAPER", "NONE")) {
+        for (String fault : List.of("OUT_OF_PAPER", "NONE")) {
             http.post()
-                    .uri("/api/seats/{id}/purchase?buyer=ada&trouble={trouble}", seat, trouble)
+                    .uri("/api/seats/{id}/purchase?buyer=ada&fault={fault}", seat, fault)
                     .exchange()
                     .expectStatus()
                     .value(status -> assertThat(status == 200)
-                            .as("%d with trouble %s", status, trouble)
-                            .isEqualTo(trouble.equals("NONE")));
+                            .as("%d with fault %s", status, fault)
+                            .isEqualTo(fault.equals("NONE")));
         }
 
         http.get()

@@ -10,41 +10,41 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A program that is not from Maven. */
-public record Program(String name, List<String> usualNames) {
+/** An external program that the tests need. */
+public record Program(String name, List<String> executableNames) {
 
     public static final Program CHROMIUM =
             new Program("chromium", List.of("chromium", "chromium-browser", "google-chrome", "google-chrome-stable"));
     public static final Program CHROMEDRIVER = new Program("chromedriver", List.of("chromedriver"));
     public static final Program PROMTOOL = new Program("promtool", List.of("promtool"));
 
-    /** Without the program the test fails. */
+    /** Finds the executable, and fails the test if it is missing. */
     public File find() {
         return candidates()
                 .filter(Files::isExecutable)
                 .findFirst()
                 .map(Path::toFile)
-                .orElseGet(() -> fail(missing()));
+                .orElseGet(() -> fail(missingMessage()));
     }
 
-    /** One that was named, but is not there, is not replaced by another in silence. */
+    /** An explicitly configured path has no fallback, so that a typo is noticed. */
     private Stream<Path> candidates() {
-        return named().map(name -> Stream.of(Path.of(name))).orElseGet(() -> onPath());
+        return configuredPath().map(name -> Stream.of(Path.of(name))).orElseGet(() -> onPath());
     }
 
-    private Optional<String> named() {
+    private Optional<String> configuredPath() {
         return Optional.ofNullable(System.getProperty(name)).or(() -> Optional.ofNullable(System.getenv(variable())));
     }
 
     private Stream<Path> onPath() {
         List<String> folders = List.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator));
-        return usualNames.stream().flatMap(usual -> folders.stream().map(folder -> Path.of(folder, usual)));
+        return executableNames.stream().flatMap(executable -> folders.stream().map(folder -> Path.of(folder, executable)));
     }
 
-    private String missing() {
-        return named().map(path -> "There is no program " + path + ", which was named as " + name + ".")
-                .orElseGet(() -> "There is no " + String.join(", no ", usualNames) + " on the PATH. Install " + name
-                        + ", or name it with -D" + name + "=... or the environment variable " + variable() + ".");
+    private String missingMessage() {
+        return configuredPath().map(path -> "The path " + path + ", which is configured for " + name + ", is not an executable.")
+                .orElseGet(() -> "None of " + executableNames + " is on the PATH. Install " + name
+                        + ", or set its path with -D" + name + "=... or the environment variable " + variable() + ".");
     }
 
     private String variable() {

@@ -33,7 +33,8 @@ class RedisTests {
         server = new RedisServer(port);
         server.start();
         properties.add("spring.data.redis.port", () -> port);
-        // Of its own: H2 cannot check what it has to once the application is closed that created the tables
+        // A separate database: H2 cannot evaluate check constraints after the application that created the tables has
+        // closed
         properties.add("spring.datasource.url", () -> "jdbc:h2:mem:redis;DB_CLOSE_DELAY=-1");
     }
 
@@ -43,9 +44,9 @@ class RedisTests {
     }
 
     @Test
-    void withTheLockEverySeatIsSoldExactlyOnce() {
+    void lockedRushSellsEverySeatOnce() {
         assertThat(trio.instance("box-b").getBean(CoordinationNode.class).store())
                 .isEqualTo("redis");
-        LockedRush.sellsEverySeatOnce(http);
+        LockedRush.assertSellsEverySeatOnce(http);
     }
 }

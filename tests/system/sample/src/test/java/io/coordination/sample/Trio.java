@@ -22,17 +22,17 @@ import org.springframework.test.web.servlet.client.RestTestClient;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Makes the application of a test the first of three instances, at free ports. The others are started in the same JVM, as the box
- * office itself does it, and end with the first. A bean, so that tests can talk to them.
+ * Makes the test's application the first of three instances on free ports. The other two start in the same JVM, and
+ * stop with the first. It is registered as a bean, so that tests can reach all three.
  */
 public final class Trio implements ApplicationContextInitializer<ConfigurableApplicationContext> {
 
     private static final List<String> BOXES = List.of("box-a", "box-b", "box-c");
-    private static final List<String> DATABASE =
+    private static final List<String> STORE_PROPERTIES =
             List.of("spring.datasource.url", "spring.datasource.username", "spring.data.redis.port");
 
-    /** All three stop when their JVM does. That must neither end a lease nor make an instance look gone. */
-    private static final Map<String, String> FOR_A_BUSY_MACHINE =
+    /** A JVM pause affects all three instances. It must neither expire a lease nor make an instance look unreachable. */
+    private static final Map<String, String> GENEROUS_TIMEOUTS =
             Map.of("coordination.peers.grant", "5s", "box-office.timeout", "30s");
 
     public static final Ports FREE = new Ports(ProcessHandle.current().pid());
@@ -59,7 +59,7 @@ public final class Trio implements ApplicationContextInitializer<ConfigurableApp
         });
     }
 
-    /** Over HTTP, as anybody else. */
+    /** An HTTP client for the given instance. */
     public RestTestClient http(String box) {
         var addresses = instance(BOXES.get(0)).getBean(Instances.class);
         return RestTestClient.bindToServer()
@@ -67,7 +67,7 @@ public final class Trio implements ApplicationContextInitializer<ConfigurableApp
                 .build();
     }
 
-    /** What one of them answers. */
+    /** Sends a GET request to the given instance, and returns the body. */
     public JsonNode get(String box, String path) {
         return http(box)
                 .get()
@@ -80,16 +80,16 @@ public final class Trio implements ApplicationContextInitializer<ConfigurableApp
                 .getResponseBody();
     }
 
-    /** The application of one of them. */
+    /** The application context of the given instance. */
     public ConfigurableApplicationContext instance(String box) {
         ConfigurableApplicationContext instance = instances.get(box);
         if (instance == null) {
-            throw new IllegalStateException(box + " does not run.");
+            throw new IllegalStateException(box + " is not running.");
         }
         return instance;
     }
 
-    /** Ends one of them, and leaves the others alone. */
+    /** Stops only the given instance. */
     public void stop(String box) {
         ConfigurableApplicationContext instance = instances.remove(box);
         if (instance != null) {
@@ -100,7 +100,7 @@ public final class Trio implements ApplicationContextInitializer<ConfigurableApp
     private void startOthers(ConfigurableEnvironment environment, Map<String, Object> settings) {
         List<String> arguments = new ArrayList<>();
         settings.forEach((name, value) -> arguments.add("--" + name + "=" + value));
-        DATABASE.stream()
+        STORE_PROPERTIES.stream()
                 .filter(environment::containsProperty)
                 .forEach(name -> arguments.add("--" + name + "=" + environment.getProperty(name)));
         for (String box : BOXES.subList(1, BOXES.size())) {
@@ -122,7 +122,7 @@ public final class Trio implements ApplicationContextInitializer<ConfigurableApp
     }
 
     private static Map<String, Object> settings() {
-        Map<String, Object> settings = new LinkedHashMap<>(FOR_A_BUSY_MACHINE);
+        Map<String, Object> settings = new LinkedHashMap<>(GENEROUS_TIMEOUTS);
         for (String box : BOXES) {
             settings.put("box-office.ports." + box, FREE.next());
             settings.put("coordination.peers.members." + box, "ws://127.0.0.1:" + FREE.next());

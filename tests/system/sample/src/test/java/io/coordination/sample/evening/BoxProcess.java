@@ -7,10 +7,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** An instance of the box office in a JVM of its own. For one thread. */
+/** An instance of the box office in its own JVM. Not thread-safe. */
 final class BoxProcess {
 
-    private static final List<String> JVM = List.of(
+    private static final List<String> JAVA_COMMAND = List.of(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-Xms160m",
             "-Xmx160m",
@@ -22,7 +22,7 @@ final class BoxProcess {
     private final Process process;
 
     BoxProcess(List<String> arguments, Path log) {
-        List<String> command = new ArrayList<>(JVM);
+        List<String> command = new ArrayList<>(JAVA_COMMAND);
         command.addAll(arguments);
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
@@ -32,7 +32,7 @@ final class BoxProcess {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        // Whatever becomes of the test, nothing of it stays
+        // Kill the process even if the test is aborted
         Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
     }
 
@@ -48,7 +48,7 @@ final class BoxProcess {
         signal("STOP");
     }
 
-    void goOn() {
+    void resume() {
         signal("CONT");
     }
 

@@ -16,17 +16,17 @@ import org.awaitility.Awaitility;
 import org.springframework.web.client.RestClient;
 import org.springframework.web.client.RestClientException;
 
-/** The three instances, each a process, and the wires between them. For one thread. */
+/** Three instances as separate processes, with proxies on the links between them. Not thread-safe. */
 final class Boxes implements AutoCloseable {
 
     static final List<String> ALL = List.of("box-a", "box-b", "box-c");
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration STARTUP_TIMEOUT = Duration.ofMinutes(2);
 
     private final String database;
     private final Path logs = Path.of("target", "evening");
-    private final Map<String, Integer> pages = new TreeMap<>();
-    private final Map<String, Integer> links = new TreeMap<>();
+    private final Map<String, Integer> httpPorts = new TreeMap<>();
+    private final Map<String, Integer> linkPorts = new TreeMap<>();
     private final Map<String, BoxProcess> running = new TreeMap<>();
     private final Wires wires;
 
@@ -39,10 +39,10 @@ final class Boxes implements AutoCloseable {
         }
         Ports free = new Ports(ProcessHandle.current().pid());
         for (String box : ALL) {
-            pages.put(box, free.next());
-            links.put(box, free.next());
+            httpPorts.put(box, free.next());
+            linkPorts.put(box, free.next());
         }
-        wires = new Wires(links, free);
+        wires = new Wires(linkPorts, free);
     }
 
     Wires wires() {
@@ -54,7 +54,7 @@ final class Boxes implements AutoCloseable {
     }
 
     URI address(String box) {
-        return URI.create("http://localhost:" + pages.get(box));
+        return URI.create("http://localhost:" + httpPorts.get(box));
     }
 
     void start(String box) {
@@ -67,13 +67,13 @@ final class Boxes implements AutoCloseable {
                 "--spring.datasource.url=" + database,
                 "--spring.datasource.username=postgres",
                 "--spring.datasource.hikari.maximum-pool-size=10"));
-        pages.forEach((each, port) -> arguments.add("--box-office.ports." + each + "=" + port));
-        links.forEach((each, port) -> arguments.add("--coordination.peers.members." + each + "=ws://127.0.0.1:"
+        httpPorts.forEach((each, port) -> arguments.add("--box-office.ports." + each + "=" + port));
+        linkPorts.forEach((each, port) -> arguments.add("--coordination.peers.members." + each + "=ws://127.0.0.1:"
                 + (each.equals(box) ? port : wires.port(box, each))));
         running.put(box, new BoxProcess(arguments, logs.resolve(box + ".log")));
     }
 
-    /** Nothing is wrong any more, and all of them are ready to serve. */
+    /** Restores all links, restarts or resumes all instances, and waits until they are ready. */
     void heal() {
         wires.heal();
         for (String box : ALL) {
@@ -81,7 +81,7 @@ final class Boxes implements AutoCloseable {
             if (process == null || !process.isAlive()) {
                 start(box);
             } else {
-                process.goOn();
+                process.resume();
             }
         }
         ALL.forEach(this::awaitReady);
@@ -90,7 +90,7 @@ final class Boxes implements AutoCloseable {
     private void awaitReady(String box) {
         RestClient client = RestClient.create(address(box).toString());
         Awaitility.await(box + " is ready")
-                .atMost(PATIENCE)
+                .atMost(STARTUP_TIMEOUT)
                 .ignoreExceptionsInstanceOf(RestClientException.class)
                 .until(() -> client.get()
                         .uri("/actuator/health")

@@ -18,11 +18,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
-/** People who want seats, at all instances at once, and what they were told. Safe for any thread. */
+/** Sends concurrent purchases to all instances, and records the responses. Thread-safe. */
 final class Buyers implements AutoCloseable {
 
-    private static final int AT_EACH = 3;
-    private static final List<String> TROUBLES = List.of("NONE", "NONE", "NONE", "CARD_DECLINED", "OUT_OF_PAPER");
+    private static final int BUYERS_PER_INSTANCE = 3;
+    private static final List<String> FAULTS = List.of("NONE", "NONE", "NONE", "CARD_DECLINED", "OUT_OF_PAPER");
 
     private final Boxes boxes;
     private final Supplier<Long> seats;
@@ -31,66 +31,66 @@ final class Buyers implements AutoCloseable {
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final CountDownLatch closed = new CountDownLatch(1);
 
-    /** The keys of the requests whose buyer was told for sure whether the seat is theirs. */
-    private final Map<String, Boolean> promises = new ConcurrentHashMap<>();
+    /** For each request key with a definite response, whether the seat was sold. */
+    private final Map<String, Boolean> outcomes = new ConcurrentHashMap<>();
 
     private final AtomicInteger sold = new AtomicInteger();
     private final AtomicInteger unanswered = new AtomicInteger();
 
-    /** @param seats one that somebody may want next */
+    /** @param seats supplies the seat of the next purchase */
     Buyers(Boxes boxes, Supplier<Long> seats) {
         this.boxes = boxes;
         this.seats = seats;
     }
 
-    void come() {
+    void start() {
         for (String box : Boxes.ALL) {
-            for (int i = 0; i < AT_EACH; i++) {
+            for (int i = 0; i < BUYERS_PER_INSTANCE; i++) {
                 Random random = new Random(box.hashCode() + i);
-                threads.execute(() -> queue(box, random));
+                threads.execute(() -> buyUntilClosed(box, random));
             }
         }
     }
 
-    private void queue(String box, Random random) {
+    private void buyUntilClosed(String box, Random random) {
         try {
             while (!closed.await(random.nextInt(100), TimeUnit.MILLISECONDS)) {
-                buy(box, seats.get(), TROUBLES.get(random.nextInt(TROUBLES.size())));
+                buy(box, seats.get(), FAULTS.get(random.nextInt(FAULTS.size())));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    /** Says whether the seat was sold to this buyer. */
-    boolean buy(String box, long seat, String trouble) throws InterruptedException {
-        return buy(box, seat, trouble, UUID.randomUUID().toString());
+    /** Returns whether the seat was sold to this buyer. */
+    boolean buy(String box, long seat, String fault) throws InterruptedException {
+        return buy(box, seat, fault, UUID.randomUUID().toString());
     }
 
-    boolean buy(String box, long seat, String trouble, String key) throws InterruptedException {
-        URI uri = boxes.address(box).resolve("/api/seats/" + seat + "/purchase?buyer=ada&trouble=" + trouble);
+    boolean buy(String box, long seat, String fault, String key) throws InterruptedException {
+        URI uri = boxes.address(box).resolve("/api/seats/" + seat + "/purchase?buyer=ada&fault=" + fault);
         try {
-            HttpResponse<Void> answer = http.send(
+            HttpResponse<Void> response = http.send(
                     HttpRequest.newBuilder(uri)
                             .header("Idempotency-Key", key)
                             .timeout(Duration.ofSeconds(30))
                             .POST(HttpRequest.BodyPublishers.noBody())
                             .build(),
                     HttpResponse.BodyHandlers.discarding());
-            heard(key, answer.statusCode());
-            return answer.statusCode() == 200;
-        } catch (IOException nobodyAnswers) {
+            recordOutcome(key, response.statusCode());
+            return response.statusCode() == 200;
+        } catch (IOException noResponse) {
             unanswered.incrementAndGet();
             return false;
         }
     }
 
-    private void heard(String key, int status) {
+    private void recordOutcome(String key, int status) {
         if (status == 200) {
             sold.incrementAndGet();
-            promises.put(key, true);
+            outcomes.put(key, true);
         } else if (status == 402 || status == 409) {
-            promises.put(key, false);
+            outcomes.put(key, false);
         }
     }
 
@@ -98,23 +98,23 @@ final class Buyers implements AutoCloseable {
         return sold.get();
     }
 
-    Map<String, Boolean> promises() {
-        return promises;
+    Map<String, Boolean> outcomes() {
+        return outcomes;
     }
 
     @Override
     public String toString() {
-        return sold + " told yes, " + (promises.size() - sold.get()) + " told no, " + unanswered + " not answered";
+        return sold + " sold, " + (outcomes.size() - sold.get()) + " refused, " + unanswered + " without a response";
     }
 
-    /** They go home, each with an answer. */
+    /** Stops the buyers, and waits for their pending requests. */
     @Override
     public void close() {
         closed.countDown();
         threads.shutdown();
         try {
             if (!threads.awaitTermination(1, TimeUnit.MINUTES)) {
-                throw new IllegalStateException("Buyers still wait for an answer.");
+                throw new IllegalStateException("Buyers are still waiting for a response.");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

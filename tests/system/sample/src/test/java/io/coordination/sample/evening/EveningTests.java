@@ -27,20 +27,20 @@ import org.springframework.web.client.RestClient;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The whole box office as three processes on PostgreSQL: operations under locks, states of orders, messages, a leader. They are killed, paused and cut off from
- * each other while people buy; in the end what was sold, paid, promised and told has to agree.
+ * Runs the box office as three processes on PostgreSQL, and kills, pauses and disconnects them during sales. Afterwards
+ * the tickets, payments, responses and news must be consistent.
  */
 @EnabledOnOs(OS.LINUX)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class EveningTests {
 
     private static final int SEATS = 1_000;
-    private static final int SOME = 10;
+    private static final int SALES_PER_PHASE = 10;
 
-    /** Buyers want one of the next few, so that they meet. */
-    private static final int WANTED = 3;
+    /** Buyers choose among this many seats, so that they compete. */
+    private static final int CONTESTED_SEATS = 3;
 
-    private static final int LAST = 6;
+    private static final int FINAL_SEATS = 6;
 
     private static EmbeddedPostgres postgres;
     private static Boxes boxes;
@@ -74,56 +74,56 @@ class EveningTests {
 
     @Test
     @Order(1)
-    void whatIsSoldPaidPromisedAndToldAgreesWhateverBecomesOfTheInstances() throws Exception {
-        List<Long> seats = open();
+    void salesStayConsistentUnderFaults() throws Exception {
+        List<Long> seats = createSeats();
         buyers = new Buyers(
                 boxes,
                 () -> seats.get(Math.min(
-                        SEATS - 1, buyers.sold() + ThreadLocalRandom.current().nextInt(WANTED))));
+                        SEATS - 1, buyers.sold() + ThreadLocalRandom.current().nextInt(CONTESTED_SEATS))));
         try (Buyers crowd = buyers) {
-            crowd.come();
+            crowd.start();
             awaitSales("at first");
 
-            crashAndRepeatAtAnotherInstance(seats.get(SEATS - LAST - 1));
-            awaitSales("with one of them dead");
+            crashAndRetryOnAnotherInstance(seats.get(SEATS - FINAL_SEATS - 1));
+            awaitSales("with one instance dead");
 
             boxes.start("box-b");
             boxes.get("box-a").pause();
-            awaitSales("with another one paused past its leases");
+            awaitSales("with another instance paused past its leases");
 
-            boxes.get("box-a").goOn();
+            boxes.get("box-a").resume();
             boxes.wires().cut("box-a", "box-c");
             awaitSales("with a link cut");
 
             boxes.heal();
-            awaitSales("when all is well");
+            awaitSales("after recovery");
         }
         System.out.println("evening: " + buyers);
 
-        tellEverybody(seats.subList(SEATS - LAST, SEATS));
+        assertNewsReachAllInstances(seats.subList(SEATS - FINAL_SEATS, SEATS));
         Awaitility.await("open purchases are undone")
                 .atMost(Duration.ofMinutes(1))
-                .untilAsserted(this::compare);
+                .untilAsserted(this::assertConsistent);
     }
 
     /** It runs last, so that no test has to wait for the dead instance to start again. */
     @Test
     @Order(2)
-    void thePageShowsWhichInstanceRefundsAPurchaseThatCrashed() {
+    void pageShowsWhichInstanceRefundsACrashedPurchase() {
         try (var button = new CrashButton(boxes.address("box-a"))) {
             assertThat(String.join("\n", button.pressAndAwaitRefund())).matches("""
                     done seat reserved, at box-b
                     done 45 € charged, at box-b
                     crashed before the ticket was issued, at box-b
-                    undone 45 € paid back, at box-[ac]
+                    undone 45 € refunded, at box-[ac]
                     undone seat free again, at box-[ac]""");
             assertThat(boxes.get("box-b").isAlive()).isFalse();
             assertThat(button.awaitRefusal()).contains("Start box-b again");
         }
     }
 
-    /** The buyer repeats the request at once, so the next holder of the seat's lock must undo the first attempt. */
-    private void crashAndRepeatAtAnotherInstance(long seat) {
+    /** The buyer retries at once, so the next holder of the seat's lock must undo the first attempt. */
+    private void crashAndRetryOnAnotherInstance(long seat) {
         // On a busy machine, a purchase may time out before it gets to the crash
         Awaitility.await("box-b crashes")
                 .atMost(Duration.ofMinutes(2))
@@ -132,24 +132,24 @@ class EveningTests {
                 .atMost(Duration.ofMinutes(2))
                 .until(() -> buyers.buy("box-c", seat, "NONE", "crash"));
 
-        JsonNode story = RestClient.create(boxes.address("box-a").toString())
+        JsonNode timeline = RestClient.create(boxes.address("box-a").toString())
                 .get()
                 .uri("/api/purchases/crash")
                 .retrieve()
                 .requiredBody(JsonNode.class);
-        assertThat(story.path("entries")
+        assertThat(timeline.path("entries")
                         .valueStream()
                         .map(entry -> entry.path("text").asString()
                                 + (entry.path("instance").asString().equals("box-b") ? " at box-b" : " elsewhere")))
                 .containsSubsequence(
                         "45 € charged at box-b",
                         "before the ticket was issued at box-b",
-                        "45 € paid back elsewhere",
+                        "45 € refunded elsewhere",
                         "seat free again elsewhere",
                         "ticket issued elsewhere");
     }
 
-    private List<Long> open() {
+    private List<Long> createSeats() {
         Long show = jdbc.queryForObject(
                 "insert into show (title) values ('An evening of faults') returning id", Long.class);
         return jdbc.queryForList(
@@ -160,32 +160,32 @@ class EveningTests {
     }
 
     private void awaitSales(String when) {
-        int enough = buyers.sold() + SOME;
-        Awaitility.await("seats are sold " + when).atMost(Duration.ofMinutes(2)).until(() -> buyers.sold() >= enough);
+        int target = buyers.sold() + SALES_PER_PHASE;
+        Awaitility.await("seats are sold " + when).atMost(Duration.ofMinutes(2)).until(() -> buyers.sold() >= target);
     }
 
-    /** Each instance hears of each sale, whoever sold, and of its reservation first. */
-    private void tellEverybody(List<Long> last) throws InterruptedException {
+    /** Checks that every instance receives the reservation and then the sale of each seat. */
+    private void assertNewsReachAllInstances(List<Long> last) throws InterruptedException {
         for (int i = 0; i < last.size(); i++) {
             assertThat(buyers.buy(Boxes.ALL.get(i % Boxes.ALL.size()), last.get(i), "NONE"))
                     .isTrue();
         }
         for (String box : Boxes.ALL) {
             RestClient client = RestClient.create(boxes.address(box).toString());
-            Awaitility.await(box + " is told").atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+            Awaitility.await(box + " receives the news").atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
                 JsonNode news = client.get().uri("/api/news").retrieve().body(JsonNode.class);
                 assertThat(news).isNotNull();
                 for (long seat : last) {
                     assertThat(news.valueStream()
                                     .filter(line -> line.path("seatId").asLong() == seat)
-                                    .map(line -> line.path("what").asString()))
+                                    .map(line -> line.path("change").asString()))
                             .containsExactly("RESERVED", "SOLD");
                 }
             });
         }
     }
 
-    private void compare() {
+    private void assertConsistent() {
         assertThat(jdbc.queryForList("select seat_id from sale group by seat_id having count(*) > 1", Long.class))
                 .as("sold twice")
                 .isEmpty();
@@ -195,14 +195,14 @@ class EveningTests {
                                 row -> (String) row.get("purchase"), row -> ((Number) row.get("cents")).longValue()));
         List<String> tickets = jdbc.queryForList("select purchase from sale", String.class);
         paid.values().removeIf(cents -> cents == 0);
-        assertThat(paid.keySet()).as("who has paid").containsExactlyInAnyOrderElementsOf(tickets);
+        assertThat(paid.keySet()).as("paid purchases").containsExactlyInAnyOrderElementsOf(tickets);
         assertThat(jdbc.queryForList(
                         "select p.id from purchase p join coordination_state s on s.state_key = p.id and s.state = 'ISSUED'",
                         String.class))
-                .as("orders that are done")
+                .as("issued orders")
                 .containsExactlyInAnyOrderElementsOf(tickets);
         assertThat(jdbc.queryForList("select distinct state from coordination_state", String.class))
-                .as("how orders have ended")
+                .as("final order states")
                 .isSubsetOf("ISSUED", "EXPIRED", "REFUNDED");
         assertThat(jdbc.queryForList(
                         "select id from seat where reserved_in is not null and id not in (select seat_id from sale)",
@@ -210,8 +210,8 @@ class EveningTests {
                 .as("seats that are left reserved")
                 .isEmpty();
         List<String> fulfilled = jdbc.queryForList(
-                "select distinct request_key from story_entry join sale using (purchase)", String.class);
-        buyers.promises()
+                "select distinct request_key from timeline_entry join sale using (purchase)", String.class);
+        buyers.outcomes()
                 .forEach((key, isSold) ->
                         assertThat(fulfilled.contains(key)).as(key).isEqualTo(isSold));
     }

@@ -13,7 +13,7 @@ class HoldTests {
     RestTestClient http;
 
     @Test
-    void aHeldLockIsSeenWithThoseWhoWaitForIt() {
+    void endpointShowsHeldLockAndWaiters() {
         Hold hold = http.post()
                 .uri("/api/demo/hold?seconds=30")
                 .exchange()
@@ -40,7 +40,7 @@ class HoldTests {
     }
 
     @Test
-    void aHoldIsBounded() {
+    void rejectsDurationOutOfRange() {
         http.post().uri("/api/demo/hold?seconds=61").exchange().expectStatus().isBadRequest();
         http.post().uri("/api/demo/hold?seconds=0").exchange().expectStatus().isBadRequest();
     }

@@ -11,7 +11,7 @@ import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.TestPropertySource;
 import tools.jackson.databind.JsonNode;
 
-/** Two of three are a majority. */
+/** With one of three instances stopped, the other two are still a majority. */
 @BoxOfficeTest
 @TestPropertySource(properties = "spring.datasource.url=jdbc:h2:mem:one-instance-stops;DB_CLOSE_DELAY=-1")
 @DirtiesContext
@@ -21,12 +21,12 @@ class StoppedInstanceTests {
     Trio trio;
 
     @BeforeEach
-    void stopOne() {
+    void stopOneInstance() {
         trio.stop("box-c");
     }
 
     @Test
-    void theOthersGoOnSellingEverySeatOnce() {
+    void remainingInstancesSellEverySeatOnce() {
         JsonNode result = trio.http("box-b")
                 .post()
                 .uri("/api/rush?locked=true&buyers=32&seats=10")
@@ -44,7 +44,7 @@ class StoppedInstanceTests {
     }
 
     @Test
-    void theOthersShowThatItDoesNotAnswer() {
+    void stoppedInstanceIsReportedAsNotReady() {
         JsonNode gone = trio.get("box-a", "/api/instances").path(2);
 
         assertThat(gone.path("name").asString()).isEqualTo("box-c");

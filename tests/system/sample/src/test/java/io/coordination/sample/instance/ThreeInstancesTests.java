@@ -35,7 +35,7 @@ class ThreeInstancesTests {
 
     @ParameterizedTest
     @ValueSource(strings = {"box-a", "box-b", "box-c"})
-    void everyInstanceKnowsWhatAllOfThemSay(String box) {
+    void everyInstanceReportsAllInstances(String box) {
         JsonNode all = trio.get(box, "/api/instances");
 
         assertThat(all.valueStream().map(instance -> instance.path("name").asString()))
@@ -50,8 +50,8 @@ class ThreeInstancesTests {
     }
 
     @Test
-    void theTokensOfASeatRiseOverTheInstances() {
-        long seat = shows.open("Tour", 1).seats().get(0).id();
+    void fencingTokensIncreaseAcrossInstances() {
+        long seat = shows.create("Tour", 1).seats().get(0).id();
         List<Long> tokens = new ArrayList<>();
         for (int round = 0; round < 2; round++) {
             for (String box : BOXES) {
@@ -69,8 +69,8 @@ class ThreeInstancesTests {
     }
 
     @Test
-    void aSeatThatIsLockedAtOneInstanceIsWaitedForAtAnother() throws InterruptedException {
-        Show show = shows.open("Tour", 1);
+    void purchaseWaitsForLockOfAnotherInstance() throws InterruptedException {
+        Show show = shows.create("Tour", 1);
         long seat = show.seats().get(0).id();
         var bought = new CompletableFuture<HttpStatusCode>();
 

@@ -30,16 +30,16 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import tools.jackson.databind.JsonNode;
 
-/** What each instance hears of purchases of the same seats at all instances at once. */
+/** Tests the news that each instance receives while all instances sell the same seats concurrently. */
 @BoxOfficeTest
 class SeatNewsTests {
 
     private static final List<String> BOXES = List.of("box-a", "box-b", "box-c");
 
-    /** As many purchases as a board has room for. */
+    /** Few enough seats that all their news fit on a board. */
     private static final int SEATS = 6;
 
-    private static final int BUYERS_OF_A_SEAT = 6;
+    private static final int BUYERS_PER_SEAT = 6;
 
     private static final List<String> SOLD = List.of("RESERVED", "SOLD");
     private static final List<String> UNDONE = List.of("RESERVED", "FREE_AGAIN");
@@ -54,21 +54,21 @@ class SeatNewsTests {
     @Autowired
     Shows shows;
 
-    private final ExecutorService buyers = Executors.newFixedThreadPool(SEATS * BUYERS_OF_A_SEAT);
+    private final ExecutorService buyers = Executors.newFixedThreadPool(SEATS * BUYERS_PER_SEAT);
     private Show show;
 
-    /** The purchases whose buyers were told that the seat is theirs. */
+    /** The ids of the purchases that got a successful response. */
     private Set<String> successful;
 
     @BeforeEach
     void sellAtAllInstances() {
-        show = shows.open("Premiere", SEATS);
+        show = shows.create("Premiere", SEATS);
         List<CompletableFuture<Optional<String>>> purchases = new ArrayList<>();
-        for (int buyer = 0; buyer < BUYERS_OF_A_SEAT; buyer++) {
+        for (int buyer = 0; buyer < BUYERS_PER_SEAT; buyer++) {
             for (int place = 0; place < SEATS; place++) {
                 String box = BOXES.get((buyer + place) % BOXES.size());
                 String request = "/api/seats/" + show.seats().get(place).id() + "/purchase?buyer=buyer" + buyer
-                        + "&trouble=" + trouble(buyer, place);
+                        + "&fault=" + fault(buyer, place);
                 purchases.add(CompletableFuture.supplyAsync(() -> buy(box, request), buyers));
             }
         }
@@ -80,74 +80,74 @@ class SeatNewsTests {
     }
 
     @AfterEach
-    void sendThemHome() {
+    void stopBuyers() {
         buyers.shutdownNow();
     }
 
     @Test
-    void everyInstanceHearsOfEachReservationBeforeWhatBecameOfIt() {
-        Map<String, List<String>> atFirst = purchases("box-a");
+    void reservationArrivesBeforeItsOutcome() {
+        Map<String, List<String>> onBoxA = purchases("box-a");
 
-        assertThat(atFirst.values()).contains(SOLD, UNDONE).isSubsetOf(SOLD, UNDONE, UNDONE_LATE);
-        assertThat(atFirst.keySet().stream().filter(purchase -> SOLD.equals(atFirst.get(purchase))))
+        assertThat(onBoxA.values()).contains(SOLD, UNDONE).isSubsetOf(SOLD, UNDONE, UNDONE_LATE);
+        assertThat(onBoxA.keySet().stream().filter(purchase -> SOLD.equals(onBoxA.get(purchase))))
                 .containsExactlyInAnyOrderElementsOf(successful);
-        assertThat(purchases("box-b")).isEqualTo(atFirst);
-        assertThat(purchases("box-c")).isEqualTo(atFirst);
+        assertThat(purchases("box-b")).isEqualTo(onBoxA);
+        assertThat(purchases("box-c")).isEqualTo(onBoxA);
     }
 
     @Test
-    void theLatestOfASeatIsHowItStandsAtWhicheverInstance() {
-        Map<Long, String> standing = shows.find(show.id()).orElseThrow().seats().stream()
+    void latestNewsMatchesSeatStatusOnEveryInstance() {
+        Map<Long, String> statuses = shows.find(show.id()).orElseThrow().seats().stream()
                 .collect(Collectors.toMap(Seat::id, seat -> seat.status() == SeatStatus.SOLD ? "SOLD" : "FREE_AGAIN"));
 
         for (String box : BOXES) {
             assertThat(news(box)
                             .filter(line -> line.path("latest").asBoolean())
-                            .collect(Collectors.toMap(SeatNewsTests::seat, SeatNewsTests::what)))
+                            .collect(Collectors.toMap(SeatNewsTests::seat, SeatNewsTests::change)))
                     .as("the latest at %s", box)
-                    .isEqualTo(standing);
+                    .isEqualTo(statuses);
         }
     }
 
-    /** Half of the seats are sold to one buyer, sooner or later; nobody gets the others. */
-    private static String trouble(int buyer, int place) {
+    /** Half of the seats get one successful purchase. All other purchases fail. */
+    private static String fault(int buyer, int place) {
         if (buyer == 2 && place % 2 == 0) {
             return "NONE";
         }
         return buyer % 2 == 0 ? "CARD_DECLINED" : "OUT_OF_PAPER";
     }
 
-    /** The purchase if it is successful. */
+    /** Returns the id of the purchase if it succeeded. */
     private Optional<String> buy(String box, String request) {
-        var answer = trio.http(box)
+        var response = trio.http(box)
                 .post()
                 .uri(request)
                 .exchange()
                 .expectBody(JsonNode.class)
                 .returnResult();
-        return answer.getStatus().is2xxSuccessful()
-                ? Optional.of(answer.getResponseBody().path("purchase").asString())
+        return response.getStatus().is2xxSuccessful()
+                ? Optional.of(response.getResponseBody().path("purchase").asString())
                 : Optional.empty();
     }
 
-    /** Returns when everybody has handled one more message of this instance, and so all that it has published before. */
+    /** Publishes a marker and waits until all instances have handled it, and so all earlier messages of this instance. */
     private void awaitNews(String box) {
         var instance = trio.instance(box);
         var operations = instance.getBean(AtomicOperationExecutor.class);
         await().atMost(Duration.ofMinutes(1))
                 .until(() -> operations.operations().isEmpty());
         instance.getBean(CrossInstanceSynchronizer.class)
-                .publish("end", "of the sale", HANDLED)
+                .publish("end", "marker", HANDLED)
                 .toCompletableFuture()
                 .join();
     }
 
-    /** What an instance has heard of each purchase, in the order in which it did. */
+    /** The changes of each purchase, in the order in which the instance received them. */
     private Map<String, List<String>> purchases(String box) {
         return news(box)
                 .collect(Collectors.groupingBy(
                         line -> line.path("purchase").asString(),
-                        Collectors.mapping(SeatNewsTests::what, Collectors.toList())));
+                        Collectors.mapping(SeatNewsTests::change, Collectors.toList())));
     }
 
     private Stream<JsonNode> news(String box) {
@@ -159,7 +159,7 @@ class SeatNewsTests {
         return line.path("seatId").asLong();
     }
 
-    private static String what(JsonNode line) {
-        return line.path("what").asString();
+    private static String change(JsonNode line) {
+        return line.path("change").asString();
     }
 }

@@ -10,31 +10,31 @@ import org.junit.jupiter.api.Test;
 
 class AlertTests {
 
-    private static final Path CASES = OperatingFiles.FOLDER.resolve("prometheus/coordination.rules.test.yml");
+    private static final Path CASES = DeploymentFiles.FOLDER.resolve("prometheus/coordination.rules.test.yml");
 
-    /** What the series are, and which alerts they cause, is in the file. */
+    /** The YAML file has the input series and the expected alerts. */
     @Test
-    void alertsFireForWhatTheyAreAboutAndForNothingElse() throws IOException, InterruptedException {
-        Promtool.assertThatItAccepts(CASES, "test", "rules");
+    void alertsFireOnlyWhenExpected() throws IOException, InterruptedException {
+        Promtool.assertAccepts(CASES, "test", "rules");
     }
 
     @Test
-    void eachAlertFiresInSomeCase() {
-        String cases = OperatingFiles.read(CASES);
+    void eachAlertHasATestCase() {
+        String cases = DeploymentFiles.read(CASES);
 
         assertThat(names()).isNotEmpty().allSatisfy(name -> assertThat(cases).contains("alertname=\"" + name + "\""));
     }
 
     @Test
-    void eachAlertNamesItsSectionOfTheGuide() {
-        List<String> sections = OperatingFiles.read(OperatingFiles.GUIDE)
+    void eachAlertLinksToItsRunbookSection() {
+        List<String> sections = DeploymentFiles.read(DeploymentFiles.GUIDE)
                 .lines()
                 .filter(line -> line.startsWith("### Coordination"))
                 .map(line -> line.substring("### ".length()))
                 .toList();
 
         assertThat(sections).containsExactlyElementsOf(names());
-        assertThat(OperatingFiles.alerts())
+        assertThat(DeploymentFiles.alerts())
                 .allSatisfy(alert -> assertThat(
                                 alert.path("annotations").path("runbook").asString())
                         .isEqualTo("docs/operating.md#"
@@ -42,7 +42,7 @@ class AlertTests {
     }
 
     private static List<String> names() {
-        return OperatingFiles.alerts()
+        return DeploymentFiles.alerts()
                 .map(alert -> alert.path("alert").asString())
                 .toList();
     }

@@ -13,26 +13,26 @@ import tools.jackson.databind.json.JsonMapper;
 
 class DashboardTests {
 
-    private final JsonNode dashboard = OperatingFiles.dashboard();
+    private final JsonNode dashboard = DeploymentFiles.dashboard();
 
     @Test
-    void prometheusUnderstandsItsQueries(@TempDir Path folder) throws IOException, InterruptedException {
+    void queriesAreValidPromQl(@TempDir Path folder) throws IOException, InterruptedException {
         List<Map<String, String>> rules = dashboard.findValuesAsString("expr").stream()
-                // What Grafana puts in for them
+                // Grafana substitutes these variables
                 .map(query -> query.replaceAll("\\$__(range|rate_interval)", "5m"))
                 .map(query -> Map.of("record", "query", "expr", query))
                 .distinct()
                 .toList();
         Path file = folder.resolve("queries.json");
-        // JSON is YAML
+        // promtool reads YAML, which includes JSON
         new JsonMapper().writeValue(file, Map.of("groups", List.of(Map.of("name", "dashboard", "rules", rules))));
 
         assertThat(rules).hasSizeGreaterThan(20);
-        Promtool.assertThatItAccepts(file, "check", "rules", "--lint=none");
+        Promtool.assertAccepts(file, "check", "rules", "--lint=none");
     }
 
     @Test
-    void nothingInItBelongsToOneInstallation() {
+    void hasNoInstallationSpecificIds() {
         assertThat(dashboard.path("panels").findParents("uid"))
                 .isNotEmpty()
                 .allSatisfy(source -> assertThat(source.path("uid").asString()).isEqualTo("${datasource}"));
@@ -40,7 +40,7 @@ class DashboardTests {
     }
 
     @Test
-    void eachPanelSaysWhatItShows() {
+    void eachPanelHasADescription() {
         assertThat(dashboard.path("panels"))
                 .filteredOn(panel -> !panel.path("type").asString().equals("row"))
                 .isNotEmpty()

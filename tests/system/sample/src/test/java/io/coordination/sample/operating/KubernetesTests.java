@@ -34,7 +34,7 @@ import tools.jackson.databind.introspect.Annotated;
 import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import tools.jackson.databind.json.JsonMapper;
 
-/** No cluster is there to try the manifests. What can be wrong with them without one is looked for. */
+/** Validates the Kubernetes manifests as far as that is possible without a cluster. */
 class KubernetesTests {
 
     private static final Map<String, Class<?>> KINDS = Stream.of(
@@ -43,13 +43,13 @@ class KubernetesTests {
 
     private static final JsonMapper STRICT = JsonMapper.builder()
             .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-            .annotationIntrospector(new NothingBesideFields())
+            .annotationIntrospector(new NoAnySetterIntrospector())
             .build();
 
     @ParameterizedTest
     @ValueSource(strings = {"application.yaml", "workers.yaml"})
     void allFieldsExistAndHaveTheRightType(String file) {
-        List<JsonNode> resources = OperatingFiles.yaml("kubernetes/" + file);
+        List<JsonNode> resources = DeploymentFiles.yaml("kubernetes/" + file);
 
         assertThat(resources).isNotEmpty().allSatisfy(resource -> {
             Class<?> kind = KINDS.get(resource.path("kind").asString());
@@ -58,7 +58,7 @@ class KubernetesTests {
     }
 
     @Test
-    void eachPodOfTheStatefulSetIsAVoterOfTheConfiguration() {
+    void memberListMatchesStatefulSetPods() {
         StatefulSet pods = first(StatefulSet.class);
         String name = pods.getMetadata().getName();
         String configuration = first(ConfigMap.class).getData().get("application.yml");
@@ -76,21 +76,21 @@ class KubernetesTests {
     }
 
     private static <T> T first(Class<T> kind) {
-        return OperatingFiles.yaml("kubernetes/application.yaml").stream()
+        return DeploymentFiles.yaml("kubernetes/application.yaml").stream()
                 .filter(resource -> resource.path("kind").asString().equals(kind.getSimpleName()))
                 .map(resource -> STRICT.treeToValue(resource, kind))
                 .findFirst()
                 .orElseThrow();
     }
 
-    /** As an instance has them that starts with this configuration: nothing unknown, nothing refused. */
+    /** Binds and validates the configuration as the start of an instance would. */
     private static CoordinationProperties properties(String configuration, String node) {
         var yaml = new YamlPropertiesFactoryBean();
         yaml.setResources(new ByteArrayResource(configuration.getBytes(StandardCharsets.UTF_8)));
         var all = new Properties();
         all.putAll(yaml.getObject());
         all.put("coordination.node-id", node);
-        all.put("coordination.peers.secret", "as long as one of the Secret");
+        all.put("coordination.peers.secret", "a test secret of sufficient length");
         CoordinationProperties properties = new Binder(new MapConfigurationPropertySource(all))
                 .bind(
                         "coordination",
@@ -103,8 +103,8 @@ class KubernetesTests {
         return properties;
     }
 
-    /** The types of Kubernetes keep whatever they do not know. */
-    private static final class NothingBesideFields extends JacksonAnnotationIntrospector {
+    /** Disables the any-setters of the Kubernetes model, which would accept unknown fields. */
+    private static final class NoAnySetterIntrospector extends JacksonAnnotationIntrospector {
 
         private static final long serialVersionUID = 1L;
 

@@ -22,7 +22,7 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import tools.jackson.databind.JsonNode;
 
-/** Alerts and the dashboard ask for what instances that run really have. */
+/** Checks that running instances export all meters that the alerts and the dashboard query. */
 @BoxOfficeTest
 class MetersTests {
 
@@ -34,40 +34,40 @@ class MetersTests {
     @Autowired
     Shows shows;
 
-    /** Some meters come with what they count. */
+    /** Some meters appear only after their first event. */
     @BeforeEach
-    void failToSellASeatAndThenSellIt() {
-        long seat = shows.open("Matinee", 1).seats().get(0).id();
-        for (String trouble : List.of("OUT_OF_PAPER", "NONE")) {
+    void runFailedAndSuccessfulPurchase() {
+        long seat = shows.create("Matinee", 1).seats().get(0).id();
+        for (String fault : List.of("OUT_OF_PAPER", "NONE")) {
             trio.http("box-a")
                     .post()
-                    .uri("/api/seats/{id}/purchase?buyer=ada&trouble={trouble}", seat, trouble)
+                    .uri("/api/seats/{id}/purchase?buyer=ada&fault={fault}", seat, fault)
                     .exchange()
                     .returnResult();
         }
     }
 
     @Test
-    void instancesHaveWhatAlertsAndTheDashboardAskFor() {
+    void allQueriedMetersExist() {
         List<Query> queries = Stream.concat(
-                        OperatingFiles.alerts().map(MetersTests::ofAlert), panels().flatMap(MetersTests::ofPanel))
+                        DeploymentFiles.alerts().map(MetersTests::ofAlert), panels().flatMap(MetersTests::ofPanel))
                 .toList();
 
         assertThat(queries).hasSizeGreaterThan(40);
-        try (ConfigurableApplicationContext shop = startCopyWithADurableTopic();
-                ConfigurableApplicationContext copy = startCopyWithADurableTopic()) {
+        try (ConfigurableApplicationContext shop = startShop();
+                ConfigurableApplicationContext secondShop = startShop()) {
             await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
                 Scrape scrape = Scrape.read(scrapeBoxes()
                         + shop.getBean(PrometheusMeterRegistry.class).scrape()
-                        + copy.getBean(PrometheusMeterRegistry.class).scrape());
+                        + secondShop.getBean(PrometheusMeterRegistry.class).scrape());
                 assertThat(queries)
-                        .allSatisfy(query -> assertThat(scrape.lacks(query)).isEmpty());
+                        .allSatisfy(query -> assertThat(scrape.missingFor(query)).isEmpty());
             });
         }
     }
 
-    /** The box office has no durable topic, and its instances are listed. */
-    private static ConfigurableApplicationContext startCopyWithADurableTopic() {
+    /** Adds the meters that the box office lacks: those of durable topics, discovery and the JDBC store. */
+    private static ConfigurableApplicationContext startShop() {
         return new SpringApplicationBuilder(Shop.class, Tickets.class)
                 .web(WebApplicationType.NONE)
                 .properties(
@@ -102,7 +102,7 @@ class MetersTests {
     }
 
     private static Stream<JsonNode> panels() {
-        return OperatingFiles.dashboard().path("panels").valueStream();
+        return DeploymentFiles.dashboard().path("panels").valueStream();
     }
 
     private static Stream<Query> ofPanel(JsonNode panel) {

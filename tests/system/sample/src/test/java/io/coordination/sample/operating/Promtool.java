@@ -7,19 +7,19 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
-/** The tool of Prometheus that checks and tests rules. */
+/** Runs promtool, which checks and tests Prometheus rules. */
 final class Promtool {
 
     private Promtool() {}
 
-    /** Fails with what it says, if it finds anything wrong with a file. */
-    static void assertThatItAccepts(Path file, String... command) throws IOException, InterruptedException {
+    /** Fails with promtool's output if it rejects the file. */
+    static void assertAccepts(Path file, String... command) throws IOException, InterruptedException {
         var promtool = new ProcessBuilder(command);
         promtool.command().add(0, Program.PROMTOOL.find().getPath());
         promtool.command().add(file.toAbsolutePath().toString());
-        Process running = promtool.redirectErrorStream(true).start();
-        String said = new String(running.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        Process process = promtool.redirectErrorStream(true).start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
-        assertThat(running.waitFor()).as(said).isZero();
+        assertThat(process.waitFor()).as(output).isZero();
     }
 }

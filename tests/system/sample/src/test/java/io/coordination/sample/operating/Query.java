@@ -7,17 +7,17 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * What a query in PromQL names.
+ * The metrics and labels that a PromQL query uses.
  *
- * @param labels those by which it groups, and those that its texts show
+ * @param labels the labels in its {@code by} clauses and in its templates
  */
 record Query(String text, List<Selector> selectors, Set<String> labels) {
 
     private static final Pattern SELECTOR = Pattern.compile("\\b((?:coordination|process)_\\w+)(?:\\{([^}]*)})?");
     private static final Pattern GROUPS = Pattern.compile("\\bby \\(([^)]*)\\)");
-    private static final Pattern SHOWN = Pattern.compile("\\{\\{ *(?:\\$labels\\.)?(\\w+) *}}");
+    private static final Pattern TEMPLATE_LABEL = Pattern.compile("\\{\\{ *(?:\\$labels\\.)?(\\w+) *}}");
 
-    /** @param texts that are shown with its result, with the labels of that in double braces */
+    /** @param texts the legends or annotations of the query, which refer to labels in double braces */
     static Query of(String text, List<String> texts) {
         List<Selector> selectors = SELECTOR.matcher(text)
                 .results()
@@ -27,11 +27,11 @@ record Query(String text, List<Selector> selectors, Set<String> labels) {
         GROUPS.matcher(text)
                 .results()
                 .forEach(found -> labels.addAll(List.of(found.group(1).split(", *"))));
-        texts.forEach(shown -> SHOWN.matcher(shown).results().forEach(found -> labels.add(found.group(1))));
+        texts.forEach(template -> TEMPLATE_LABEL.matcher(template).results().forEach(found -> labels.add(found.group(1))));
         return new Query(text, selectors, labels);
     }
 
-    /** The series of a metric whose labels match. */
+    /** A metric name with its label matchers. */
     record Selector(String metric, List<Matcher> matchers) {
 
         private static final Pattern MATCHER = Pattern.compile("(\\w+)(=~|!~|!=|=)\"([^\"]*)\"");
@@ -41,7 +41,7 @@ record Query(String text, List<Selector> selectors, Set<String> labels) {
                     metric,
                     MATCHER.matcher(matchers == null ? "" : matchers)
                             .results()
-                            // Variables of a dashboard; they stand for what Prometheus adds
+                            // Dashboard variables match the labels that Prometheus adds
                             .filter(found -> !found.group(3).startsWith("$"))
                             .map(found -> new Matcher(found.group(1), found.group(2), found.group(3)))
                             .toList());
@@ -54,7 +54,7 @@ record Query(String text, List<Selector> selectors, Set<String> labels) {
 
     record Matcher(String label, String operator, String value) {
 
-        /** A label that may not have some value has to be there all the same. */
+        /** A negative matcher only requires that the label exists. */
         boolean matches(String actual) {
             if (actual == null) {
                 return false;

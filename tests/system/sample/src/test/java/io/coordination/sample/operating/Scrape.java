@@ -12,14 +12,14 @@ import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** What Prometheus reads from one instance: the labels of all series, by metric. */
+/** A parsed Prometheus scrape: the labels of all series, by metric. */
 record Scrape(Map<String, List<Map<String, String>>> series) {
 
     private static final Pattern LINE = Pattern.compile("(?m)^(\\w+)(?:\\{(.*)})? \\S+$");
     private static final Pattern LABEL = Pattern.compile("(\\w+)=\"((?:[^\"\\\\]|\\\\.)*)\"");
 
-    /** Those that Prometheus adds to all it reads. */
-    private static final Set<String> ADDED = Set.of("job", "instance");
+    /** The labels that Prometheus adds to every series. */
+    private static final Set<String> TARGET_LABELS = Set.of("job", "instance");
 
     static Scrape read(String text) {
         return new Scrape(LINE.matcher(text)
@@ -27,8 +27,8 @@ record Scrape(Map<String, List<Map<String, String>>> series) {
                 .collect(groupingBy(line -> line.group(1), mapping(line -> labels(line.group(2)), toList()))));
     }
 
-    /** What a query names and this does not have: metrics, labels, or values of labels. */
-    Set<String> lacks(Query query) {
+    /** The metrics, labels and label values that the query uses and this scrape lacks. */
+    Set<String> missingFor(Query query) {
         Set<String> missing = new TreeSet<>();
         for (Query.Selector selector : query.selectors()) {
             List<Map<String, String>> found = series.getOrDefault(selector.metric(), List.of());
@@ -36,7 +36,7 @@ record Scrape(Map<String, List<Map<String, String>>> series) {
                 missing.add(selector.toString());
             }
             query.labels().stream()
-                    .filter(label -> !ADDED.contains(label))
+                    .filter(label -> !TARGET_LABELS.contains(label))
                     .filter(label -> found.stream().noneMatch(labels -> labels.containsKey(label)))
                     .forEach(label -> missing.add(selector.metric() + " by " + label));
         }

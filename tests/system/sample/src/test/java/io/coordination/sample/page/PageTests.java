@@ -23,7 +23,7 @@ class PageTests {
     RestTestClient http;
 
     @Test
-    void thePageAndEverythingItLoadsIsServedFromHere() {
+    void servesAllAssetsLocally() {
         String page = get("/");
         Queue<String> toLoad = new ArrayDeque<>();
         ASSET.matcher(page).results().forEach(asset -> toLoad.add("/" + asset.group(1)));
@@ -40,7 +40,7 @@ class PageTests {
     }
 
     @Test
-    void thePageNeedsNothingThatItsPolicyForbids() {
+    void pageCompliesWithItsContentSecurityPolicy() {
         assertThat(get("/"))
                 .doesNotContain("<style", "style=", "onclick", "://")
                 .doesNotContainPattern("<script(?![^>]* src=\"[^\"]+\"></script>)");

@@ -23,13 +23,13 @@ import org.springframework.http.HttpStatus;
 import org.springframework.http.HttpStatusCode;
 import tools.jackson.databind.JsonNode;
 
-/** Many buyers at all instances, and something goes wrong for most of them. */
+/** Sends many concurrent purchases to all instances, most of them with a simulated fault. */
 @BoxOfficeTest
 class PurchaseRushTests {
 
     private static final List<String> BOXES = List.of("box-a", "box-b", "box-c");
     private static final int SEATS = 12;
-    private static final int BUYERS_OF_A_SEAT = 8;
+    private static final int BUYERS_PER_SEAT = 8;
 
     @Autowired
     Trio trio;
@@ -40,37 +40,37 @@ class PurchaseRushTests {
     private final ExecutorService buyers = Executors.newFixedThreadPool(24);
 
     @AfterEach
-    void sendThemHome() {
+    void stopBuyers() {
         buyers.shutdownNow();
     }
 
     @Test
-    void theBooksBalanceAndNoSeatIsLeftReserved() {
-        var show = shows.open("Premiere", SEATS);
+    void failedPurchasesLeaveNoChargeOrReservation() {
+        var show = shows.create("Premiere", SEATS);
         var random = new Random(4711);
-        List<CompletableFuture<HttpStatusCode>> answers = new ArrayList<>();
-        for (int i = 0; i < BUYERS_OF_A_SEAT; i++) {
+        List<CompletableFuture<HttpStatusCode>> responses = new ArrayList<>();
+        for (int i = 0; i < BUYERS_PER_SEAT; i++) {
             for (Seat seat : show.seats()) {
-                String box = BOXES.get(answers.size() % BOXES.size());
-                String request = "/api/seats/" + seat.id() + "/purchase?buyer=buyer" + answers.size() + "&trouble="
-                        + trouble(random);
-                answers.add(CompletableFuture.supplyAsync(() -> buy(box, request), buyers));
+                String box = BOXES.get(responses.size() % BOXES.size());
+                String request = "/api/seats/" + seat.id() + "/purchase?buyer=buyer" + responses.size() + "&fault="
+                        + fault(random);
+                responses.add(CompletableFuture.supplyAsync(() -> buy(box, request), buyers));
             }
         }
-        List<HttpStatusCode> told =
-                answers.stream().map(CompletableFuture::join).toList();
-        awaitEnd();
+        List<HttpStatusCode> statuses =
+                responses.stream().map(CompletableFuture::join).toList();
+        awaitAllOperations();
 
         List<Seat> seats = shows.find(show.id()).orElseThrow().seats();
-        long sold = told.stream().filter(HttpStatus.OK::equals).count();
+        long sold = statuses.stream().filter(HttpStatus.OK::equals).count();
         assertThat(seats).allSatisfy(seat -> assertThat(seat.status()).isIn(SeatStatus.FREE, SeatStatus.SOLD));
         assertThat(seats.stream().mapToInt(Seat::sales).sum()).isEqualTo((int) sold);
         JsonNode books = trio.get("box-a", "/api/shows/" + show.id() + "/books");
         assertThat(books.path("tickets").asLong()).isEqualTo(sold);
         assertThat(books.path("cents").asLong()).isEqualTo(sold * Payments.PRICE_IN_CENTS);
         assertThat(books.path("balanced").asBoolean()).isTrue();
-        // Something went wrong at each of the steps, or the rest proves little
-        assertThat(told)
+        // Each step must have failed at least once, or the assertions above prove little
+        assertThat(statuses)
                 .contains(
                         HttpStatus.OK,
                         HttpStatus.PAYMENT_REQUIRED,
@@ -79,20 +79,20 @@ class PurchaseRushTests {
         assertThat(books.path("refunds").asInt()).isPositive();
     }
 
-    /** Slow ones are few: the next buyers of such a seat wait for the card company as well. */
-    private static Trouble trouble(Random random) {
-        int dice = random.nextInt(20);
-        if (dice == 0) {
-            return Trouble.SLOW_PAYMENT;
+    /** Slow payments are rare, because they also delay the next buyers of their seat. */
+    private static Fault fault(Random random) {
+        int roll = random.nextInt(20);
+        if (roll == 0) {
+            return Fault.SLOW_PAYMENT;
         }
-        return dice < 8 ? Trouble.CARD_DECLINED : dice < 15 ? Trouble.OUT_OF_PAPER : Trouble.NONE;
+        return roll < 8 ? Fault.CARD_DECLINED : roll < 15 ? Fault.OUT_OF_PAPER : Fault.NONE;
     }
 
     private HttpStatusCode buy(String box, String request) {
         return trio.http(box).post().uri(request).exchange().returnResult().getStatus();
     }
 
-    private void awaitEnd() {
+    private void awaitAllOperations() {
         BOXES.stream()
                 .map(box -> trio.instance(box).getBean(AtomicOperationExecutor.class))
                 .forEach(operations -> await().atMost(Duration.ofMinutes(1))

@@ -1,10 +1,10 @@
 package io.coordination.sample.purchase;
 
-import static io.coordination.sample.purchase.Trouble.CARD_DECLINED;
-import static io.coordination.sample.purchase.Trouble.CRASH_AFTER_CHARGE;
-import static io.coordination.sample.purchase.Trouble.NONE;
-import static io.coordination.sample.purchase.Trouble.OUT_OF_PAPER;
-import static io.coordination.sample.purchase.Trouble.SLOW_PAYMENT;
+import static io.coordination.sample.purchase.Fault.CARD_DECLINED;
+import static io.coordination.sample.purchase.Fault.CRASH_AFTER_CHARGE;
+import static io.coordination.sample.purchase.Fault.NONE;
+import static io.coordination.sample.purchase.Fault.OUT_OF_PAPER;
+import static io.coordination.sample.purchase.Fault.SLOW_PAYMENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.sample.BoxOfficeTest;
@@ -38,93 +38,93 @@ class PurchaseTests {
     long seat;
 
     @BeforeEach
-    void openAShow() {
-        show = shows.open("Matinee", 2);
+    void createShow() {
+        show = shows.create("Matinee", 2);
         seat = show.seats().get(0).id();
     }
 
     @Test
-    void aSeatIsReservedThenPaidForThenItsTicketIsIssued() {
-        var answer = buy("ada", NONE);
+    void purchaseReservesChargesAndIssues() {
+        var response = buy("ada", NONE);
 
-        assertThat(answer.getStatus()).isEqualTo(HttpStatus.OK);
-        assertThat(story(answer))
+        assertThat(response.getStatus()).isEqualTo(HttpStatus.OK);
+        assertThat(timeline(response))
                 .containsExactly(
-                        "RAN seat reserved", "RAN 45 € charged", "RAN ticket issued", "TOLD the seat is yours");
-        assertThat(seatNow().status()).isEqualTo(SeatStatus.SOLD);
+                        "RAN seat reserved", "RAN 45 € charged", "RAN ticket issued", "RESPONDED the seat is yours");
+        assertThat(currentSeat().status()).isEqualTo(SeatStatus.SOLD);
         assertThat(books()).isEqualTo(new Books(1, 1, 0, 4500, 4500));
     }
 
     @Test
-    void aDeclinedCardLeavesTheSeatFree() {
-        var answer = buy("ada", CARD_DECLINED);
+    void declinedCardLeavesTheSeatFree() {
+        var response = buy("ada", CARD_DECLINED);
 
-        assertThat(answer.getStatus()).isEqualTo(HttpStatus.PAYMENT_REQUIRED);
-        assertThat(told(answer)).startsWith("The card was declined.");
-        assertThat(story(answer))
-                .containsExactly("RAN seat reserved", "UNDONE seat free again", "TOLD " + told(answer));
-        assertThat(seatNow().status()).isEqualTo(SeatStatus.FREE);
+        assertThat(response.getStatus()).isEqualTo(HttpStatus.PAYMENT_REQUIRED);
+        assertThat(detail(response)).startsWith("The card was declined.");
+        assertThat(timeline(response))
+                .containsExactly("RAN seat reserved", "UNDONE seat free again", "RESPONDED " + detail(response));
+        assertThat(currentSeat().status()).isEqualTo(SeatStatus.FREE);
         assertThat(books()).isEqualTo(new Books(0, 0, 0, 0, 4500));
     }
 
     @Test
-    void aTicketThatCannotBePrintedIsPaidBackBeforeTheBuyerIsTold() {
-        var answer = buy("ada", OUT_OF_PAPER);
+    void printFailureIsRefundedBeforeTheResponse() {
+        var response = buy("ada", OUT_OF_PAPER);
 
-        assertThat(answer.getStatus()).isEqualTo(HttpStatus.SERVICE_UNAVAILABLE);
-        assertThat(told(answer)).startsWith("The printer is out of paper.");
-        assertThat(story(answer))
+        assertThat(response.getStatus()).isEqualTo(HttpStatus.SERVICE_UNAVAILABLE);
+        assertThat(detail(response)).startsWith("The printer is out of paper.");
+        assertThat(timeline(response))
                 .containsExactly(
                         "RAN seat reserved",
                         "RAN 45 € charged",
-                        "UNDONE 45 € paid back",
+                        "UNDONE 45 € refunded",
                         "UNDONE seat free again",
-                        "TOLD " + told(answer));
-        assertThat(seatNow().status()).isEqualTo(SeatStatus.FREE);
+                        "RESPONDED " + detail(response));
+        assertThat(currentSeat().status()).isEqualTo(SeatStatus.FREE);
         assertThat(books()).isEqualTo(new Books(0, 1, 1, 0, 4500));
     }
 
     @Test
-    void aSlowPaymentIsUndoneAfterItsBuyerWasToldAndTheNextBuyerWaitsForThat() {
-        var late = buy("ada", SLOW_PAYMENT);
+    void nextBuyerWaitsForRollbackAfterTimeout() {
+        var timedOut = buy("ada", SLOW_PAYMENT);
 
-        assertThat(late.getStatus()).isEqualTo(HttpStatus.GATEWAY_TIMEOUT);
-        assertThat(told(late)).startsWith("This takes too long.");
+        assertThat(timedOut.getStatus()).isEqualTo(HttpStatus.GATEWAY_TIMEOUT);
+        assertThat(detail(timedOut)).startsWith("The purchase timed out.");
         assertThat(buy("bob", NONE).getStatus()).isEqualTo(HttpStatus.OK);
-        assertThat(story(late))
+        assertThat(timeline(timedOut))
                 .containsExactly(
                         "RAN seat reserved",
-                        "TOLD " + told(late),
+                        "RESPONDED " + detail(timedOut),
                         "RAN 45 € charged",
-                        "UNDONE 45 € paid back",
+                        "UNDONE 45 € refunded",
                         "UNDONE seat free again");
-        assertThat(seatNow().status()).isEqualTo(SeatStatus.SOLD);
+        assertThat(currentSeat().status()).isEqualTo(SeatStatus.SOLD);
         assertThat(books()).isEqualTo(new Books(1, 2, 1, 4500, 4500));
     }
 
     @Test
-    void aReservationFromBeforeOutlivesAFailedPurchase() {
+    void earlierReservationSurvivesFailedPurchase() {
         reserve("ada");
 
-        var answer = buy("ada", CARD_DECLINED);
+        var response = buy("ada", CARD_DECLINED);
 
-        assertThat(story(answer)).containsExactly("RAN seat reserved", "TOLD " + told(answer));
-        assertThat(seatNow().status()).isEqualTo(SeatStatus.RESERVED);
+        assertThat(timeline(response)).containsExactly("RAN seat reserved", "RESPONDED " + detail(response));
+        assertThat(currentSeat().status()).isEqualTo(SeatStatus.RESERVED);
         assertThat(buy("ada", NONE).getStatus()).isEqualTo(HttpStatus.OK);
     }
 
     @Test
-    void aPurchaseThatIsRefusedTouchesNobodysReservation() {
+    void refusedPurchaseKeepsOtherReservation() {
         reserve("ada");
 
         assertThat(buy("bob", NONE).getStatus()).isEqualTo(HttpStatus.CONFLICT);
 
-        assertThat(seatNow().status()).isEqualTo(SeatStatus.RESERVED);
+        assertThat(currentSeat().status()).isEqualTo(SeatStatus.RESERVED);
         assertThat(books()).isEqualTo(new Books(0, 0, 0, 0, 4500));
     }
 
     @Test
-    void aRequestThatIsRepeatedAtAnotherInstanceGetsTheSameReceiptAndPaysOnce() {
+    void retryOnAnotherInstanceIsIdempotent() {
         var first = buyWithKey("box-a", "ada", NONE);
         var second = buyWithKey("box-b", "ada", NONE);
 
@@ -134,18 +134,18 @@ class PurchaseTests {
     }
 
     @Test
-    void theKeyOfAnotherPurchaseIsRefused() {
+    void rejectsKeyOfAnotherPurchase() {
         buyWithKey("box-a", "ada", NONE);
 
-        var answer = buyWithKey("box-b", "bob", NONE);
+        var response = buyWithKey("box-b", "bob", NONE);
 
-        assertThat(answer.getStatus().value()).isEqualTo(422);
-        assertThat(told(answer)).startsWith("This Idempotency-Key belongs to another purchase.");
+        assertThat(response.getStatus().value()).isEqualTo(422);
+        assertThat(detail(response)).startsWith("This Idempotency-Key belongs to another purchase.");
         assertThat(books()).isEqualTo(new Books(1, 1, 0, 4500, 4500));
     }
 
     @Test
-    void aRequestThatWasUndoneRunsAgainWithTheSameKey() {
+    void keyCanBeReusedAfterRollback() {
         buyWithKey("box-a", "ada", OUT_OF_PAPER);
 
         assertThat(buyWithKey("box-b", "ada", NONE).getStatus()).isEqualTo(HttpStatus.OK);
@@ -154,7 +154,7 @@ class PurchaseTests {
     }
 
     @Test
-    void aKeyThatDoesNotFitIntoAPathIsRefused() {
+    void rejectsKeyWithInvalidCharacters() {
         http.post()
                 .uri("/api/seats/{id}/purchase?buyer=ada", seat)
                 .header("Idempotency-Key", "a/b")
@@ -164,40 +164,40 @@ class PurchaseTests {
     }
 
     @Test
-    void instancesThatShareAJvmRefuseToCrash() {
-        var answer = buy("ada", CRASH_AFTER_CHARGE);
+    void refusesCrashInSharedJvm() {
+        var response = buy("ada", CRASH_AFTER_CHARGE);
 
-        assertThat(answer.getStatus()).isEqualTo(HttpStatus.FORBIDDEN);
-        assertThat(told(answer)).startsWith("All instances share one JVM");
+        assertThat(response.getStatus()).isEqualTo(HttpStatus.FORBIDDEN);
+        assertThat(detail(response)).startsWith("All instances share one JVM");
         assertThat(books()).isEqualTo(new Books(0, 0, 0, 0, 4500));
     }
 
     @Test
-    void aTroubleThatThereIsNotIsRefused() {
+    void rejectsUnknownFault() {
         http.post()
-                .uri("/api/seats/{id}/purchase?buyer=ada&trouble=EARTHQUAKE", seat)
+                .uri("/api/seats/{id}/purchase?buyer=ada&fault=EARTHQUAKE", seat)
                 .exchange()
                 .expectStatus()
                 .isBadRequest();
     }
 
     @Test
-    void thereIsNoStoryOfAPurchaseThatWasNotMade() {
+    void unknownPurchaseIsNotFound() {
         http.get().uri("/api/purchases/none").exchange().expectStatus().isNotFound();
     }
 
-    private EntityExchangeResult<JsonNode> buy(String buyer, Trouble trouble) {
+    private EntityExchangeResult<JsonNode> buy(String buyer, Fault fault) {
         return http.post()
-                .uri("/api/seats/{id}/purchase?buyer={buyer}&trouble={trouble}", seat, buyer, trouble)
+                .uri("/api/seats/{id}/purchase?buyer={buyer}&fault={fault}", seat, buyer, fault)
                 .exchange()
                 .expectBody(JsonNode.class)
                 .returnResult();
     }
 
-    private EntityExchangeResult<JsonNode> buyWithKey(String box, String buyer, Trouble trouble) {
+    private EntityExchangeResult<JsonNode> buyWithKey(String box, String buyer, Fault fault) {
         return trio.http(box)
                 .post()
-                .uri("/api/seats/{id}/purchase?buyer={buyer}&trouble={trouble}", seat, buyer, trouble)
+                .uri("/api/seats/{id}/purchase?buyer={buyer}&fault={fault}", seat, buyer, fault)
                 .header("Idempotency-Key", "key-of-seat-" + seat)
                 .exchange()
                 .expectBody(JsonNode.class)
@@ -212,11 +212,11 @@ class PurchaseTests {
                 .isOk();
     }
 
-    private static String told(EntityExchangeResult<JsonNode> answer) {
-        return answer.getResponseBody().path("detail").asString();
+    private static String detail(EntityExchangeResult<JsonNode> response) {
+        return response.getResponseBody().path("detail").asString();
     }
 
-    private List<String> story(EntityExchangeResult<JsonNode> purchase) {
+    private List<String> timeline(EntityExchangeResult<JsonNode> purchase) {
         return read(purchase)
                 .path("entries")
                 .valueStream()
@@ -236,7 +236,7 @@ class PurchaseTests {
                 .getResponseBody();
     }
 
-    private Seat seatNow() {
+    private Seat currentSeat() {
         return shows.find(show.id()).orElseThrow().seats().get(0);
     }
 

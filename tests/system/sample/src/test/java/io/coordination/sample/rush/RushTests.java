@@ -16,8 +16,8 @@ import org.springframework.test.web.servlet.client.RestTestClient;
 @BoxOfficeTest
 class RushTests {
 
-    /** One rush sells dozens of seats twice; more are only tried so that a machine with strange timing has its chance. */
-    private static final int MOST_RUSHES = 10;
+    /** One rush usually sells dozens of seats twice. Further rushes allow for machines with unusual timing. */
+    private static final int MAX_RUSHES = 10;
 
     @Autowired
     RestTestClient http;
@@ -31,7 +31,7 @@ class RushTests {
     @Test
     void withoutALockSeatsAreSoldTwice() {
         RushResult result = rush("locked=false&buyers=64&seats=40");
-        for (int i = 1; i < MOST_RUSHES && result.seatsSoldTwice() == 0; i++) {
+        for (int i = 1; i < MAX_RUSHES && result.seatsSoldTwice() == 0; i++) {
             result = rush("locked=false&buyers=64&seats=40");
         }
 
@@ -63,9 +63,9 @@ class RushTests {
         assertThat(result.requests()).isEqualTo(3);
     }
 
-    /** In the rush with the lock, a seat goes to whoever is first; here each instance gets a seat for sure. */
+    /** Uses no lock, because with the lock the fastest instance could sell all seats. */
     @Test
-    void theCrowdComesToAllInstances() {
+    void buyersAreSpreadOverAllInstances() {
         RushResult result = rush("locked=false&buyers=64&seats=40");
 
         assertThat(result.soldBy()).containsOnlyKeys("box-a", "box-b", "box-c");
@@ -74,7 +74,7 @@ class RushTests {
 
     @ParameterizedTest
     @ValueSource(strings = {"box-a", "box-b"})
-    void theLatestResultIsShownFirstAtEveryInstance(String box) {
+    void everyInstanceListsLatestResultFirst(String box) {
         rush("locked=true&buyers=2&seats=1");
         RushResult result = rush("locked=true&buyers=2&seats=2");
 
@@ -92,7 +92,7 @@ class RushTests {
 
     @ParameterizedTest
     @ValueSource(strings = {"box-a", "box-b"})
-    void aSecondRushIsRefusedWhileOneIsOnAtAnyInstance(String box) throws InterruptedException {
+    void rejectsConcurrentRush(String box) throws InterruptedException {
         locks.run(
                 Resource.named("rush"),
                 anotherRush -> trio.http(box)
@@ -115,7 +115,7 @@ class RushTests {
                 "locked=true&seats=501",
                 "buyers=1"
             })
-    void aRushOutOfBoundsIsRefused(String query) {
+    void rejectsInvalidParameters(String query) {
         http.post().uri("/api/rush?" + query).exchange().expectStatus().isBadRequest();
     }
 

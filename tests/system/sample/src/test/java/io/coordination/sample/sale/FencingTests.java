@@ -30,12 +30,12 @@ class FencingTests {
     TransactionTemplate transaction;
 
     @Test
-    void aPurchaseWithAStaleTokenIsRefusedByTheDatabase() {
-        var show = shows.open("Late night", 1);
+    void databaseRefusesStaleToken() {
+        var show = shows.create("Late night", 1);
         long seat = show.seats().get(0).id();
-        var tokenOfALaterHolder = new FencingToken(Long.MAX_VALUE);
+        var newerToken = new FencingToken(Long.MAX_VALUE);
         transaction.executeWithoutResult(
-                status -> fence.check(Resource.of("seat", Long.toString(seat)), tokenOfALaterHolder));
+                status -> fence.check(Resource.of("seat", Long.toString(seat)), newerToken));
 
         http.post()
                 .uri("/api/seats/{id}/purchase?buyer=ada", seat)
@@ -46,9 +46,9 @@ class FencingTests {
                 .jsonPath("$.detail")
                 .value(detail -> assertThat(detail.toString()).contains("a later holder of the lease has written"));
 
-        assertThat(shows.find(show.id()).orElseThrow().seats()).singleElement().satisfies(now -> {
-            assertThat(now.status()).isEqualTo(SeatStatus.FREE);
-            assertThat(now.sales()).isZero();
+        assertThat(shows.find(show.id()).orElseThrow().seats()).singleElement().satisfies(current -> {
+            assertThat(current.status()).isEqualTo(SeatStatus.FREE);
+            assertThat(current.sales()).isZero();
         });
     }
 }

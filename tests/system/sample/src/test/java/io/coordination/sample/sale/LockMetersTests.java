@@ -19,8 +19,8 @@ class LockMetersTests {
     Shows shows;
 
     @Test
-    void aPurchaseIsCountedAsAnAcquisitionOfTheLockOnSeats() {
-        long seat = shows.open("Premiere", 1).seats().get(0).id();
+    void purchaseCountsAsLockAcquisition() {
+        long seat = shows.create("Premiere", 1).seats().get(0).id();
         double before = acquired();
 
         http.post()

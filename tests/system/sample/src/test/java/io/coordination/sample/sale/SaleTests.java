@@ -30,8 +30,8 @@ class SaleTests {
     long seat;
 
     @BeforeEach
-    void openAShow() {
-        show = shows.open("Matinee", 14);
+    void createShow() {
+        show = shows.create("Matinee", 14);
         seat = show.seats().get(0).id();
     }
 
@@ -45,24 +45,24 @@ class SaleTests {
                 .expectBody()
                 .jsonPath("$.detail")
                 .isEqualTo("Seat A1 is sold.");
-        assertThat(seatNow().status()).isEqualTo(SeatStatus.SOLD);
-        assertThat(seatNow().sales()).isOne();
+        assertThat(currentSeat().status()).isEqualTo(SeatStatus.SOLD);
+        assertThat(currentSeat().sales()).isOne();
     }
 
     @Test
-    void aReservedSeatIsSoldToNobodyElse() {
+    void reservedSeatIsSoldOnlyToItsBuyer() {
         reserve("ada").expectStatus().isOk();
-        assertThat(seatNow().status()).isEqualTo(SeatStatus.RESERVED);
+        assertThat(currentSeat().status()).isEqualTo(SeatStatus.RESERVED);
 
         buy(seat, "bob")
                 .expectStatus()
                 .isEqualTo(HttpStatus.CONFLICT)
                 .expectBody()
                 .jsonPath("$.detail")
-                .isEqualTo("Seat A1 is reserved for somebody else.");
+                .isEqualTo("Seat A1 is reserved for another buyer.");
 
         buy(seat, "ada").expectStatus().isOk();
-        assertThat(seatNow().status()).isEqualTo(SeatStatus.SOLD);
+        assertThat(currentSeat().status()).isEqualTo(SeatStatus.SOLD);
     }
 
     @Test
@@ -78,29 +78,29 @@ class SaleTests {
     }
 
     @Test
-    void anExpiredReservationBindsNobody() {
+    void expiredReservationFreesTheSeat() {
         reserve("ada").expectStatus().isOk();
         jdbc.sql("update seat set reserved_until = current_timestamp - interval '1' second where id = ?")
                 .param(seat)
                 .update();
-        assertThat(seatNow().status()).isEqualTo(SeatStatus.FREE);
+        assertThat(currentSeat().status()).isEqualTo(SeatStatus.FREE);
 
         buy(seat, "bob").expectStatus().isOk();
     }
 
     @Test
-    void aReservationIsGivenBackByItsBuyerOnly() {
+    void onlyTheBuyerCanCancelAReservation() {
         reserve("ada").expectStatus().isOk();
 
         release("bob").expectStatus().isEqualTo(HttpStatus.CONFLICT);
-        assertThat(seatNow().status()).isEqualTo(SeatStatus.RESERVED);
+        assertThat(currentSeat().status()).isEqualTo(SeatStatus.RESERVED);
 
         release("ada").expectStatus().isOk();
-        assertThat(seatNow().status()).isEqualTo(SeatStatus.FREE);
+        assertThat(currentSeat().status()).isEqualTo(SeatStatus.FREE);
     }
 
     @Test
-    void aSeatThatDoesNotExistIsNotFound() {
+    void unknownSeatIsNotFound() {
         buy(-1, "ada")
                 .expectStatus()
                 .isNotFound()
@@ -110,18 +110,18 @@ class SaleTests {
     }
 
     @Test
-    void aBuyerHasAName() {
+    void rejectsInvalidBuyerName() {
         buy(seat, " ").expectStatus().isBadRequest();
         buy(seat, "a".repeat(61)).expectStatus().isBadRequest();
-        assertThat(seatNow().status()).isEqualTo(SeatStatus.FREE);
+        assertThat(currentSeat().status()).isEqualTo(SeatStatus.FREE);
     }
 
     @Test
-    void theThirteenthSeatBeginsTheSecondRow() {
+    void rowHasTwelveSeats() {
         assertThat(show.seats().get(12)).extracting(Seat::row, Seat::number).containsExactly("B", 1);
     }
 
-    private Seat seatNow() {
+    private Seat currentSeat() {
         return shows.find(show.id()).orElseThrow().seats().get(0);
     }
 

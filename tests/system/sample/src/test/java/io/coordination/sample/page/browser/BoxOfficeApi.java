@@ -3,7 +3,7 @@ package io.coordination.sample.page.browser;
 import org.springframework.test.web.servlet.client.RestTestClient;
 import tools.jackson.databind.JsonNode;
 
-/** What the box office answers to those who do not look at its page. */
+/** A client for the HTTP API of the box office. */
 record BoxOfficeApi(RestTestClient http) {
 
     JsonNode get(String path) {
@@ -17,7 +17,7 @@ record BoxOfficeApi(RestTestClient http) {
                 .getResponseBody();
     }
 
-    /** Whether it is done or refused hangs on what happened before, and is not looked at. */
+    /** Ignores the status, because it depends on earlier tests. */
     void post(String path) {
         http.post().uri(path).exchange().expectStatus().value(status -> {});
     }
@@ -27,7 +27,7 @@ record BoxOfficeApi(RestTestClient http) {
         return get("/api/rushes").path("results").path(0);
     }
 
-    /** Lets a small crowd in if none has been there, so that the page has something to show. */
+    /** Runs a small rush if there was none yet, so that the page has a result to show. */
     void ensureRush(boolean locked) {
         String kind = locked ? "WITH_LOCK" : "WITHOUT_LOCK";
         if (!get("/api/rushes").path("results").findValuesAsString("kind").contains(kind)) {
@@ -35,12 +35,12 @@ record BoxOfficeApi(RestTestClient http) {
         }
     }
 
-    /** The id of a seat by its place, from 0. */
-    long seatOfTheEvening(int place) {
+    /** The id of a seat of this evening's show, by its zero-based position. */
+    long eveningSeatId(int place) {
         return get("/api/shows/evening").path("seats").path(place).path("id").asLong();
     }
 
-    /** How often anybody asked for the lock of a seat. */
+    /** The number of acquisitions of the seat lock. */
     long acquisitions() {
         for (JsonNode measurement :
                 get("/actuator/metrics/coordination.lock.acquire?tag=name:seat").path("measurements")) {
@@ -48,6 +48,6 @@ record BoxOfficeApi(RestTestClient http) {
                 return measurement.path("value").asLong();
             }
         }
-        throw new AssertionError("The meter of acquisitions does not count them");
+        throw new AssertionError("The meter coordination.lock.acquire has no COUNT statistic");
     }
 }

@@ -10,15 +10,15 @@ import org.junit.jupiter.api.extension.TestInstanceFactoryContext;
 import org.junit.jupiter.api.extension.TestInstancePreConstructCallback;
 import org.springframework.test.context.junit.jupiter.SpringExtension;
 
-/** Starts one browser for all classes in a process, and looks after each test whether it complained. */
+/** Starts one browser for all test classes of a JVM, and fails a test if the browser reported errors. */
 final class BrowserExtension implements TestInstancePreConstructCallback, AfterEachCallback, ParameterResolver {
 
-    /** Static, as Surefire runs each class as a session of its own when it has several processes. */
+    /** Static, because Surefire runs each class in a separate session when it uses several forks. */
     private static Chromium chromium;
 
     /**
-     * Before the application starts, so that without a browser there is none. Not once for the class: Surefire does not report
-     * the tests of a class that ends here.
+     * Starts the browser before the application, so that a missing browser fails fast. This runs for each test, because
+     * Surefire does not report the tests of a class whose class-level callback fails.
      */
     @Override
     public void preConstructTestInstance(TestInstanceFactoryContext factory, ExtensionContext context) {
@@ -28,7 +28,7 @@ final class BrowserExtension implements TestInstancePreConstructCallback, AfterE
     @Override
     public void afterEach(ExtensionContext context) {
         assertThat(new Complaints(chromium().driver()).sinceLastAsked())
-                .as("what the browser complained of")
+                .as("browser errors")
                 .isEmpty();
     }
 

@@ -9,14 +9,14 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.test.context.TestPropertySource;
 
 /**
- * A test that sees the page in a browser: a parameter of type {@link Page} is the page, just loaded. Whatever the browser
- * complains of by the end of the test fails it.
+ * A browser test. A parameter of type {@link Page} receives the freshly loaded page. Any browser error or warning fails
+ * the test.
  *
- * <p>These tests share an application of their own: others hold locks that the page would show.
+ * <p>These tests share a separate application, because other tests hold locks that would appear on the page.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @ExtendWith(BrowserExtension.class)
 @BoxOfficeTest
-@TestPropertySource(properties = "spring.datasource.url=jdbc:h2:mem:seen-in-a-browser;DB_CLOSE_DELAY=-1")
+@TestPropertySource(properties = "spring.datasource.url=jdbc:h2:mem:browser-tests;DB_CLOSE_DELAY=-1")
 @interface BrowserTest {}

@@ -31,12 +31,13 @@ import org.springframework.messaging.simp.user.SimpUser;
 import org.springframework.messaging.simp.user.SimpUserRegistry;
 
 /**
- * The features of Spring's simple broker, with stomp.js in a browser, on three copies behind a proxy. Window 0 and 1 are Ada's, window 2
- * is Bob's. With {@code -Dchat.copies=1} the same tests show how Spring behaves without this library.
+ * Tests the features of Spring's simple broker with stomp.js in a browser, on three instances behind a proxy. Windows 0
+ * and 1 belong to Ada, and window 2 to Bob. With {@code -Dchat.instances=1}, the same tests show how Spring behaves
+ * without this library.
  */
 class ChatTests {
 
-    private static final int COPIES = Integer.getInteger("chat.copies", 3);
+    private static final int INSTANCES = Integer.getInteger("chat.instances", 3);
     private static final List<ConfigurableApplicationContext> RUNNING = new CopyOnWriteArrayList<>();
     private static Wire proxy;
 
@@ -44,7 +45,7 @@ class ChatTests {
 
     @BeforeAll
     static void startAll() {
-        IntStream.range(0, COPIES).forEach(i -> RUNNING.add(start(i)));
+        IntStream.range(0, INSTANCES).forEach(i -> RUNNING.add(start(i)));
         AtomicInteger next = new AtomicInteger();
         proxy = new Wire(0, () -> port(next.getAndIncrement() % RUNNING.size()));
     }
@@ -57,7 +58,7 @@ class ChatTests {
                         "spring.sql.init.mode=never",
                         "spring.datasource.url=jdbc:h2:mem:chat;DB_CLOSE_DELAY=-1",
                         "coordination.store=jdbc",
-                        "coordination.websocket.span-instances=" + (COPIES > 1),
+                        "coordination.websocket.span-instances=" + (INSTANCES > 1),
                         "coordination.node-id=chat-" + number)
                 .run();
     }
@@ -78,7 +79,7 @@ class ChatTests {
         browser.executeScript("return Promise.all(windows.map((each) => each.deactivate()))");
         RUNNING.forEach(
                 each -> soon().until(() -> each.getBean(SimpUserRegistry.class).getUserCount() == 0));
-        // Connections that a test has broken are no complaint about the next one
+        // Discard the errors of connections that this test broke, so that they do not fail the next test
         browser.get("about:blank");
         new Complaints(browser).sinceLastAsked();
     }
@@ -94,9 +95,9 @@ class ChatTests {
                 const [brokerURL, destination, headers] = arguments;
                 window.windows = ['ada', 'ada', 'bob'].map((login) => {
                   const client = new StompJs.Client({ brokerURL, connectHeaders: { login }, reconnectDelay: 100 });
-                  client.heard = [];
+                  client.received = [];
                   client.onConnect = () => {
-                    client.own = client.subscribe(destination, (frame) => client.heard.push(frame), headers);
+                    client.subscription = client.subscribe(destination, (frame) => client.received.push(frame), headers);
                     client.subscribe('/topic/marks', (frame) => (client.mark = frame.body));
                   };
                   client.activate();
@@ -107,11 +108,11 @@ class ChatTests {
                         .findSubscriptions(it -> it.getDestination().equals("/topic/marks"))
                         .size()
                 == 3));
-        settle();
+        awaitDelivery();
     }
 
-    /** Sends a mark from each window until all have it: then they have everything that was sent before. */
-    private void settle() {
+    /** Sends a marker from each window until all windows have it. Then they have also received all earlier frames. */
+    private void awaitDelivery() {
         for (int i = 0; i < 3; i++) {
             Object[] mark = {i, UUID.randomUUID().toString()};
             soon().until(() -> (Boolean) browser.executeScript("""
@@ -128,10 +129,10 @@ class ChatTests {
                 "windows[0].publish({ destination: arguments[0], body: arguments[1] })", destination, body);
     }
 
-    private List<Object> heard(String ofFrame) {
-        settle();
+    private List<Object> received(String frameExpression) {
+        awaitDelivery();
         return List.copyOf((List<?>) browser.executeScript(
-                "return windows.map((each) => each.heard.map((frame) => " + ofFrame + ").join())"));
+                "return windows.map((each) => each.received.map((frame) => " + frameExpression + ").join())"));
     }
 
     @ParameterizedTest
@@ -150,11 +151,11 @@ class ChatTests {
             forbidden to send,          /topic/staff,      /topic/staff,          ''
             destination of the links,   /coordination/*,   /coordination/messages, ''
             """)
-    void aFrameReachesTheSameWindows(String feature, String subscribed, String sentTo, String windows) {
+    void frameReachesExpectedWindows(String feature, String subscribed, String sentTo, String windows) {
         open(subscribed, Map.of());
         send(sentTo, "hello");
         String frame = "hello at " + subscribed.replace("*", "1");
-        assertThat(heard("frame.body + ' at ' + frame.headers.destination"))
+        assertThat(received("frame.body + ' at ' + frame.headers.destination"))
                 .as(feature)
                 .isEqualTo(Stream.of("0", "1", "2")
                         .map(each -> windows.contains(each) ? frame : "")
@@ -162,7 +163,7 @@ class ChatTests {
     }
 
     @Test
-    void headersAndSelectorsWorkAndAForbiddenSubscriptionHearsNothing() {
+    void selectorsAndInterceptorsFilterFrames() {
         open("/topic/staff", Map.of("selector", "headers.nativeHeaders['team'][0] == 'red'"));
         for (var instance : RUNNING) {
             for (String team : List.of("red", "blue")) {
@@ -170,7 +171,7 @@ class ChatTests {
                         .convertAndSend("/topic/staff", List.of(1), Map.of("team", team));
             }
         }
-        assertThat(heard("frame.headers.team + frame.body + frame.headers['content-type']"))
+        assertThat(received("frame.headers.team + frame.body + frame.headers['content-type']"))
                 .containsExactly(
                         "", "", String.join(",", Collections.nCopies(RUNNING.size(), "red[1]application/json")));
     }
@@ -182,12 +183,12 @@ class ChatTests {
                 IntStream.range(0, 200).mapToObj(i -> i == 100 ? 200_000 : i).toList();
         sizes.forEach(size ->
                 RUNNING.get(0).getBean(SimpMessagingTemplate.class).convertAndSend("/topic/sizes", new byte[size]));
-        assertThat(heard("frame.binaryBody.length"))
+        assertThat(received("frame.binaryBody.length"))
                 .containsOnly(sizes.stream().map(String::valueOf).collect(Collectors.joining(",")));
     }
 
     @Test
-    void everyInstanceKnowsAllUsersAndSendsOnlyToSubscribers() {
+    void usersAndSubscriptionsSpanInstances() {
         open("/topic/news", Map.of());
         for (var instance : RUNNING) {
             SimpUserRegistry users = instance.getBean(SimpUserRegistry.class);
@@ -195,7 +196,7 @@ class ChatTests {
             assertThat(users.getUser("ada").getSessions()).hasSize(2);
         }
         soon().until(() -> forwarded("/topic/news") == RUNNING.size() - 1);
-        browser.executeScript("windows.forEach((each) => each.own.unsubscribe())");
+        browser.executeScript("windows.forEach((each) => each.subscription.unsubscribe())");
         soon().until(() -> forwarded("/topic/news") == 0);
     }
 
@@ -211,14 +212,14 @@ class ChatTests {
     }
 
     @Test
-    void windowsGoOnWhenTheirInstanceIsRestarted() {
+    void windowsReconnectAfterRestart() {
         open("/user/queue/notes", Map.of());
         RUNNING.get(0).close();
         RUNNING.set(0, start(0));
-        settle();
+        awaitDelivery();
         SimpUserRegistry users = RUNNING.get(0).getBean(SimpUserRegistry.class);
         soon().until(() -> users.findSubscriptions(any -> true).size() == 6);
         RUNNING.get(0).getBean(SimpMessagingTemplate.class).convertAndSendToUser("ada", "/queue/notes", "back");
-        soon().untilAsserted(() -> assertThat(heard("frame.body")).containsExactly("back", "back", ""));
+        soon().untilAsserted(() -> assertThat(received("frame.body")).containsExactly("back", "back", ""));
     }
 }

@@ -15,20 +15,20 @@ import org.openqa.selenium.logging.LogType;
 import org.openqa.selenium.logging.LoggingPreferences;
 import org.springframework.util.FileSystemUtils;
 
-/** A browser without a window and without a network. It reads no settings of a user and leaves nothing behind. */
+/** A headless Chromium that can reach only loopback. It uses a temporary profile. */
 final class Chromium implements AutoCloseable {
 
-    /** Warns of each browser newer than itself, about a part of Selenium that is not used here. */
-    private static final Logger VERSIONS = Logger.getLogger("org.openqa.selenium.devtools.CdpVersionFinder");
+    /** This logger warns about newer browsers, which matters only for a part of Selenium that is not used here. */
+    private static final Logger CDP_VERSION_LOGGER = Logger.getLogger("org.openqa.selenium.devtools.CdpVersionFinder");
 
-    /** The page waits longer for an answer than it does for a user: a busy machine is no fault of the page. */
-    private static final String PATIENCE =
+    /** Extends the request timeouts of the page, so that a busy machine does not fail the tests. */
+    private static final String EXTEND_TIMEOUTS =
             "const timeout = AbortSignal.timeout; AbortSignal.timeout = (millis) => timeout.call(AbortSignal, 12 * millis);";
 
-    /** Lets a test hold answers back: see {@link Page#whenUsable}. */
-    private static final String ANSWERS = """
+    /** Lets a test delay responses: see {@link Page#whenUsable}. */
+    private static final String DELAY_RESPONSES = """
             const json = Response.prototype.json;
-            Response.prototype.json = function () { return json.call(this).finally(() => window.still); };""";
+            Response.prototype.json = function () { return json.call(this).finally(() => window.responseGate); };""";
 
     private final Path profile;
     private final ChromeDriver driver;
@@ -39,9 +39,9 @@ final class Chromium implements AutoCloseable {
     }
 
     static Chromium start() {
-        VERSIONS.setLevel(Level.SEVERE);
+        CDP_VERSION_LOGGER.setLevel(Level.SEVERE);
         var browser = Program.CHROMIUM.find();
-        // Named, so that Selenium looks for none and downloads none
+        // An explicit path keeps Selenium from downloading a driver
         var service = new ChromeDriverService.Builder()
                 .usingDriverExecutable(Program.CHROMEDRIVER.find())
                 .usingAnyFreePort()
@@ -50,7 +50,7 @@ final class Chromium implements AutoCloseable {
             Path profile = Files.createTempDirectory("chromium");
             var driver = new ChromeDriver(service, options(profile).setBinary(browser));
             driver.executeCdpCommand(
-                    "Page.addScriptToEvaluateOnNewDocument", Map.of("source", "{" + PATIENCE + ANSWERS + "}"));
+                    "Page.addScriptToEvaluateOnNewDocument", Map.of("source", "{" + EXTEND_TIMEOUTS + DELAY_RESPONSES + "}"));
             return new Chromium(profile, driver);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

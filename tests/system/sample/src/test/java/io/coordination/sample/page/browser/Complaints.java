@@ -10,12 +10,12 @@ import org.openqa.selenium.logging.LogType;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What went wrong in the browser: warnings and errors of the console, exceptions nobody caught, requests that failed. */
+/** Collects browser errors: console warnings and errors, uncaught exceptions and failed requests. */
 record Complaints(ChromeDriver driver) {
 
     private static final JsonMapper JSON = new JsonMapper();
 
-    /** Asking takes them away, as it does with the requests. */
+    /** Returns and clears the errors since the last call. It also clears the recorded requests. */
     List<String> sinceLastAsked() {
         Stream<String> console = entries(LogType.BROWSER)
                 .filter(entry -> entry.getLevel().intValue() >= Level.WARNING.intValue())
@@ -25,7 +25,7 @@ record Complaints(ChromeDriver driver) {
                 .toList();
     }
 
-    /** The requests that were answered or failed since they were last asked for. */
+    /** Returns and clears the requests that have completed or failed since the last call. */
     Stream<Request> requests() {
         return entries(LogType.PERFORMANCE)
                 .map(entry -> JSON.readTree(entry.getMessage()).path("message"))
@@ -36,7 +36,7 @@ record Complaints(ChromeDriver driver) {
         return driver.manage().logs().get(type).getAll().stream();
     }
 
-    /** A request that is given up because the page is left is no failure. */
+    /** A request that is cancelled by leaving the page does not count as failed. */
     private static Stream<Request> request(JsonNode message) {
         JsonNode params = message.path("params");
         return switch (message.path("method").asString()) {
@@ -57,7 +57,7 @@ record Complaints(ChromeDriver driver) {
                 .collect(Collectors.joining(" "));
     }
 
-    /** A request and its answer; if there was none, a status of 0 and the reason. */
+    /** A completed request. Without a response, the status is 0 and {@code failure} has the reason. */
     record Request(String url, int status, String failure) {
 
         boolean failed() {

@@ -15,18 +15,18 @@ public final class CrashButton implements AutoCloseable {
         page = Page.open(BrowserExtension.chromium().driver(), "http://127.0.0.1:" + instance.getPort() + "/");
     }
 
-    /** Crashes the purchase of the first seat. Returns its story, when the page shows the seat as free again. */
+    /** Crashes a purchase of the first seat, waits until the seat is free again, and returns the timeline. */
     public List<String> pressAndAwaitRefund() {
         page.click("#evening .seat");
         page.click("#crash");
         page.soon().untilAsserted(() -> {
-            assertThat(page.text("#story-news")).startsWith("2 steps undone");
+            assertThat(page.text("#timeline-news")).startsWith("2 steps undone");
             assertThat(page.count("#evening .seat[aria-pressed=true][data-status=FREE]"))
                     .isEqualTo(1);
-            assertThat(page.text("#till")).startsWith("The books balance").endsWith("1 charge, 1 paid back.");
+            assertThat(page.text("#revenue")).startsWith("The books balance").endsWith("1 charge, 1 refunded.");
         });
         page.expectRefusals("/api/demo/crash?");
-        return PurchaseOnThePageTests.story(page);
+        return PurchasePanelTests.timeline(page);
     }
 
     /** Waits until the button is disabled, and returns the reason that the page gives. */
@@ -35,7 +35,7 @@ public final class CrashButton implements AutoCloseable {
         return page.text("#crash-hint");
     }
 
-    /** Leaves the page, which would otherwise keep asking instances that have ended. */
+    /** Leaves the page, which would otherwise keep polling stopped instances. */
     @Override
     public void close() {
         BrowserExtension.chromium().driver().get("about:blank");

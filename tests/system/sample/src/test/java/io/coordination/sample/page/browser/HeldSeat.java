@@ -6,17 +6,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** The lock of a seat, held until it is closed, and some who wait for it. */
+/** Holds the lock of a seat until it is closed, with a number of waiters. */
 final class HeldSeat implements AutoCloseable {
 
     private final Resource seat;
     private final CompletableFuture<Void> end = new CompletableFuture<>();
-    private final List<CompletableFuture<?>> all = new ArrayList<>();
+    private final List<CompletableFuture<?>> calls = new ArrayList<>();
 
     HeldSeat(DistributedLockManager locks, long seatId, int waiting) {
         seat = Resource.of("seat", Long.toString(seatId));
         var held = new CompletableFuture<Void>();
-        all.add(locks.callAsync(seat, locks.optionsFor(seat), lease -> {
+        calls.add(locks.callAsync(seat, locks.optionsFor(seat), lease -> {
             held.complete(null);
             return end;
         }));
@@ -24,22 +24,22 @@ final class HeldSeat implements AutoCloseable {
         addWaiting(locks, waiting);
     }
 
-    /** Some more who wait for it, maybe at another instance. */
+    /** Adds waiters, which may belong to another instance. */
     void addWaiting(DistributedLockManager locks, int waiting) {
         for (int i = 0; i < waiting; i++) {
-            all.add(locks.callAsync(seat, locks.optionsFor(seat), lease -> CompletableFuture.completedFuture(null)));
+            calls.add(locks.callAsync(seat, locks.optionsFor(seat), lease -> CompletableFuture.completedFuture(null)));
         }
     }
 
-    /** Under which the page shows it. */
+    /** The title of this lock on the page. */
     String title() {
         return seat.name() + " " + seat.key();
     }
 
-    /** Returns when all have been served and the lock is free. */
+    /** Releases the lock, and waits until all waiters have acquired and released it. */
     @Override
     public void close() {
         end.complete(null);
-        all.forEach(CompletableFuture::join);
+        calls.forEach(CompletableFuture::join);
     }
 }

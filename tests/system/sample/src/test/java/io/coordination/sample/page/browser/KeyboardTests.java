@@ -16,8 +16,8 @@ import org.springframework.test.web.servlet.client.RestTestClient;
 @BrowserTest
 class KeyboardTests {
 
-    /** What WCAG 2 asks of the mark of the focus. */
-    private static final double SEEN = 3;
+    /** The minimum contrast of a focus indicator in WCAG 2. */
+    private static final double MIN_FOCUS_CONTRAST = 3;
 
     @Autowired
     RestTestClient http;
@@ -28,23 +28,23 @@ class KeyboardTests {
     BoxOfficeApi api;
 
     @BeforeEach
-    void talkToTheBoxOffice() {
+    void createApiClient() {
         api = new BoxOfficeApi(http);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"light", "dark"})
-    void theTabKeyReachesEverythingInOrderAndShowsWhereItIs(String scheme, Page page) {
+    void tabReachesAllControlsWithVisibleFocus(String scheme, Page page) {
         page.colours(scheme);
 
         assertThat(stops(page)).isEqualTo(expectedStops());
-        // No button, input or link was forgotten; of the seats one is a stop, and arrow keys lead to the others
+        // Every control is a tab stop. The seats share one stop, and arrow keys move between them
         assertThat(page.<List<String>>run("focus.js", "return targets()"))
                 .containsExactlyInAnyOrderElementsOf(expectedStops());
     }
 
     @Test
-    void theSkipLinkLeadsToTheRushes(Page page) {
+    void skipLinkJumpsToTheRush(Page page) {
         page.size(1280, 400);
         page.press(Keys.TAB);
         assertThat(page.focused()).isEqualTo("a[href='#rushes']");
@@ -62,7 +62,7 @@ class KeyboardTests {
     }
 
     @Test
-    void enterAndSpaceStartARushAndTheFocusStays(Page page) {
+    void keyboardStartsARushAndKeepsFocus(Page page) {
         page.script("document.getElementById('details').focus()");
         page.press(Keys.TAB, "8", Keys.TAB, "6", Keys.TAB);
         page.whenUsable("#without-lock .action", () -> page.press(Keys.ENTER));
@@ -74,19 +74,19 @@ class KeyboardTests {
     }
 
     @Test
-    void arrowKeysMoveBetweenSeatsAndTheChosenOneIsReserved(Page page) {
+    void seatCanBeReservedByKeyboard(Page page) {
         String first = seat(0);
         page.script("document.getElementById('buyer').focus()");
         page.press(Keys.TAB);
         assertThat(page.focused()).isEqualTo(first);
 
-        assertThat(after(page, Keys.ARROW_UP)).isEqualTo(first);
-        assertThat(after(page, Keys.ARROW_LEFT)).isEqualTo(first);
-        assertThat(after(page, Keys.ARROW_RIGHT)).isEqualTo(seat(1));
-        assertThat(after(page, Keys.ARROW_DOWN)).isEqualTo(seat(13));
-        assertThat(after(page, Keys.ARROW_LEFT)).isEqualTo(seat(12));
-        assertThat(after(page, Keys.ARROW_UP)).isEqualTo(first);
-        assertThat(after(page, Keys.ARROW_DOWN)).isEqualTo(seat(12));
+        assertThat(focusAfter(page, Keys.ARROW_UP)).isEqualTo(first);
+        assertThat(focusAfter(page, Keys.ARROW_LEFT)).isEqualTo(first);
+        assertThat(focusAfter(page, Keys.ARROW_RIGHT)).isEqualTo(seat(1));
+        assertThat(focusAfter(page, Keys.ARROW_DOWN)).isEqualTo(seat(13));
+        assertThat(focusAfter(page, Keys.ARROW_LEFT)).isEqualTo(seat(12));
+        assertThat(focusAfter(page, Keys.ARROW_UP)).isEqualTo(first);
+        assertThat(focusAfter(page, Keys.ARROW_DOWN)).isEqualTo(seat(12));
 
         page.press(Keys.ENTER);
         assertThat(page.count(seat(12) + "[aria-pressed=true]")).isEqualTo(1);
@@ -110,8 +110,8 @@ class KeyboardTests {
         return List.of(
                 "a[href='#rushes']",
                 "#dashboard",
-                page("box-b"),
-                page("box-c"),
+                linkTo("box-b"),
+                linkTo("box-c"),
                 "#details",
                 "#buyers",
                 "#seats",
@@ -122,21 +122,21 @@ class KeyboardTests {
                 "#reserve",
                 "#buy",
                 "#release",
-                "#trouble",
+                "#fault",
                 "#crash",
                 "#hold",
                 "a[href='actuator/metrics/coordination.lock.acquire?tag=name:seat']",
                 "a[href='actuator/coordination']");
     }
 
-    /** Where the Tab key leads from the top of the page until it leaves it, each stop marked so that one sees it. */
+    /** Tabs through the page, checks that each focus indicator is visible, and returns the stops. */
     private static List<String> stops(Page page) {
         List<String> stops = new ArrayList<>();
-        for (Stop stop = next(page); !stop.at().equals("body") && stops.size() < 50; stop = next(page)) {
+        for (Stop stop = next(page); !stop.selector().equals("body") && stops.size() < 50; stop = next(page)) {
             assertThat(stop.contrast())
-                    .as("contrast of the mark of the focus on " + stop.at())
-                    .isGreaterThanOrEqualTo(SEEN);
-            stops.add(stop.at());
+                    .as("focus contrast of " + stop.selector())
+                    .isGreaterThanOrEqualTo(MIN_FOCUS_CONTRAST);
+            stops.add(stop.selector());
         }
         return stops;
     }
@@ -145,10 +145,10 @@ class KeyboardTests {
         page.press(Keys.TAB);
         return new Stop(
                 page.focused(),
-                page.<Number>run("colours.js", "return focusContrast()").doubleValue());
+                page.<Number>run("colors.js", "return focusContrast()").doubleValue());
     }
 
-    private record Stop(String at, double contrast) {}
+    private record Stop(String selector, double contrast) {}
 
     private void awaitRush(Page page, String kind, String ticket) {
         page.soon().untilAsserted(() -> {
@@ -161,17 +161,17 @@ class KeyboardTests {
         assertThat(page.focused()).isEqualTo(ticket + " button.action");
     }
 
-    private static String after(Page page, Keys key) {
+    private static String focusAfter(Page page, Keys key) {
         page.press(key);
         return page.focused();
     }
 
-    /** The link to the page of another instance, which the browser finds by the address it came to. */
-    private String page(String box) {
+    /** The selector of the link to another instance. The link uses the host name of the current page. */
+    private String linkTo(String box) {
         return "a[href='" + instances.address(box, "/").toString().replace("localhost", "127.0.0.1") + "']";
     }
 
     private String seat(int place) {
-        return "#seat-" + api.seatOfTheEvening(place);
+        return "#seat-" + api.eveningSeatId(place);
     }
 }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class LoadingTests {
 
     @Test
-    void thePageLoadsWithoutAnErrorAndAsksNobodyElse(Page page) {
+    void loadsWithoutErrorsOrForeignRequests(Page page) {
         assertThat(page.text("#node")).isEqualTo("box-a · scope: cluster box-office");
         assertThat(page.count("#evening .seat")).isEqualTo(96);
         assertThat(page.count("#meters dd")).isEqualTo(6);
@@ -46,42 +46,42 @@ class LoadingTests {
         });
     }
 
-    /** Without this the silence of the browser at the end of every other test would prove nothing. */
+    /** Proves that the check for browser errors after each test can fail. */
     @Test
-    void whatGoesWrongInTheBrowserIsSeen(Page page) {
-        page.script("console.error('a complaint')");
-        page.script("setTimeout(() => { throw new Error('nobody caught me') })");
-        page.script("Promise.reject(new Error('nobody awaited me'))");
+    void browserErrorsAreDetected(Page page) {
+        page.script("console.error('console error')");
+        page.script("setTimeout(() => { throw new Error('uncaught exception') })");
+        page.script("Promise.reject(new Error('unhandled rejection'))");
         page.script("return fetch('nowhere.json').then(() => null)");
-        page.script("return fetch('https://example.org/').catch(() => null)");
+        page.script("return fetch('http://127.0.0.1:1/').catch(() => null)");
 
         assertThat(page.complaints().sinceLastAsked())
-                .anyMatch(complaint -> complaint.contains("a complaint"))
-                .anyMatch(complaint -> complaint.contains("nobody caught me"))
-                .anyMatch(complaint -> complaint.contains("nobody awaited me"))
+                .anyMatch(complaint -> complaint.contains("console error"))
+                .anyMatch(complaint -> complaint.contains("uncaught exception"))
+                .anyMatch(complaint -> complaint.contains("unhandled rejection"))
                 .anyMatch(complaint -> complaint.contains("nowhere.json") && complaint.contains("404"))
-                .anyMatch(complaint -> complaint.contains("https://example.org/"));
+                .anyMatch(complaint -> complaint.contains("http://127.0.0.1:1/"));
     }
 
     @Test
-    void withoutAnAnswerThePageSaysHowOldItIsAndGoesOnWhenThereIsOne(Page page) {
-        network(page, true);
+    void showsBannerWhileOffline(Page page) {
+        setOffline(page, true);
         page.soon().untilAsserted(() -> {
             assertThat(page.find("#banner").isDisplayed()).isTrue();
             assertThat(page.text("#banner"))
-                    .matches("No answer from the box office. What you see is \\d+ s old; trying again.");
+                    .matches("The box office does not respond. The data is \\d+ s old. Retrying.");
         });
 
-        network(page, false);
+        setOffline(page, false);
         page.soon()
                 .untilAsserted(
                         () -> assertThat(page.find("#banner").isDisplayed()).isFalse());
         assertThat(page.complaints().sinceLastAsked()).isNotEmpty();
     }
 
-    private static void network(Page page, boolean cut) {
+    private static void setOffline(Page page, boolean offline) {
         page.command(
                 "Network.emulateNetworkConditions",
-                Map.of("offline", cut, "latency", 0, "downloadThroughput", -1, "uploadThroughput", -1));
+                Map.of("offline", offline, "latency", 0, "downloadThroughput", -1, "uploadThroughput", -1));
     }
 }

@@ -18,7 +18,7 @@ import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.interactions.Actions;
 import org.springframework.core.io.ClassPathResource;
 
-/** The page of the box office as the browser shows it. */
+/** The page object of the box office. */
 final class Page {
 
     private final ChromeDriver driver;
@@ -27,10 +27,10 @@ final class Page {
         this.driver = driver;
     }
 
-    /** Loads the page in a wide, light window, and waits until it shows what the box office answered. */
+    /** Loads the page in a wide window with the light theme, and waits for its first data. */
     static Page open(ChromeDriver driver, String address) {
         var page = new Page(driver);
-        // Away from the page first: what it still asked for belongs to the test before
+        // Leave the old page first, so that its pending requests do not count for this test
         driver.get("about:blank");
         page.complaints().sinceLastAsked();
         page.size(1280, 900);
@@ -43,7 +43,7 @@ final class Page {
         return page;
     }
 
-    /** Waits for an effect. A busy machine gets the time it needs; one that is idle does not wait. */
+    /** Polls for a condition, with a timeout that is long enough for a busy machine. */
     ConditionFactory soon() {
         return await().atMost(Duration.ofSeconds(60)).pollInterval(Duration.ofMillis(50));
     }
@@ -52,7 +52,7 @@ final class Page {
         return new Complaints(driver);
     }
 
-    /** Takes away what the browser says of answers without success, if they are to such paths; whatever else it says fails. */
+    /** Expects failed requests to the given path, and clears them. Any other browser error fails the test. */
     void expectRefusals(String path) {
         assertThat(complaints().sinceLastAsked())
                 .isNotEmpty()
@@ -63,12 +63,12 @@ final class Page {
         return driver.findElement(By.cssSelector(css));
     }
 
-    /** Found and read in one step: the page may replace the element at any time. Empty if it is not there. */
+    /** Finds and reads an element in one step, because the page may replace it at any time. Empty if it does not exist. */
     String text(String css) {
         return script("return document.querySelector(arguments[0])?.innerText ?? ''", css);
     }
 
-    /** The values of a list of facts by their names. */
+    /** The entries of a description list, by term. */
     Map<String, String> facts(String css) {
         return script("""
                 const facts = [...document.querySelectorAll(`${arguments[0]} > div`)];
@@ -76,7 +76,7 @@ final class Page {
                 """, css);
     }
 
-    /** What the page says of a lock that is held; empty if it shows no such lock. */
+    /** The text of a held lock, or empty if the page does not show it. */
     String lock(String title) {
         return script("""
                 const locks = [...document.querySelectorAll('.lock')];
@@ -95,41 +95,44 @@ final class Page {
         input.sendKeys(text);
     }
 
-    /** Waits until it can be used, and clicks it. */
+    /** Waits until the element is enabled, and clicks it. */
     void click(String css) {
         whenUsable(css, () -> find(css).click());
     }
 
-    /** Waits until it can be used, and acts. The page draws nothing meanwhile: that could disable it, or move it from under the mouse. */
+    /**
+     * Waits until the element is enabled, and runs the action. Redraws are paused meanwhile, as they could disable or
+     * move it.
+     */
     void whenUsable(String css, Runnable action) {
         soon().alias(css + " can be used")
-                .until(() -> this.<Boolean>run("still.js", "return holdStillIfUsable(arguments[0])", css));
+                .until(() -> this.<Boolean>run("freeze.js", "return freezeIfUsable(arguments[0])", css));
         try {
             action.run();
         } finally {
-            // Gone if the action has left the page
-            script("window.goOn?.()");
+            // The function is undefined if the action has left the page
+            script("window.resumeResponses?.()");
         }
     }
 
-    /** Presses keys, whatever has the focus. */
+    /** Sends keys to the focused element. */
     void press(CharSequence... keys) {
         new Actions(driver).sendKeys(keys).perform();
     }
 
-    /** A CSS selector of what has the focus; "body" if nothing has. */
+    /** A CSS selector of the focused element, or "body" if there is none. */
     String focused() {
         return this.<String>run("focus.js", "return focused()");
     }
 
-    /** The size of the window, as on a phone: without scroll bars that take room away. */
+    /** Sets the size of the viewport. Narrow widths emulate a phone. */
     void size(int width, int height) {
         driver.executeCdpCommand(
                 "Emulation.setDeviceMetricsOverride",
                 Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", width < 600));
     }
 
-    /** What the user prefers: "light" or "dark". Nothing moves, so that no colour is caught half way. */
+    /** Sets the color scheme, "light" or "dark". Also disables transitions, so that tests see the final colors. */
     void colours(String scheme) {
         driver.executeCdpCommand(
                 "Emulation.setEmulatedMedia",
@@ -140,14 +143,14 @@ final class Page {
                                 Map.of("name", "prefers-reduced-motion", "value", "reduce"))));
     }
 
-    /** The whole page as a PNG, also what is below the window. */
+    /** A PNG of the whole page, including the part below the viewport. */
     byte[] picture() {
         List<Long> size = script(
                 "const { scrollWidth, scrollHeight } = document.documentElement; return [scrollWidth, scrollHeight]");
         Map<String, Object> clip = Map.of("x", 0, "y", 0, "width", size.get(0), "height", size.get(1), "scale", 1);
-        Map<String, Object> answer =
+        Map<String, Object> response =
                 command("Page.captureScreenshot", Map.of("format", "png", "captureBeyondViewport", true, "clip", clip));
-        return Base64.getDecoder().decode((String) answer.get("data"));
+        return Base64.getDecoder().decode((String) response.get("data"));
     }
 
     <T> T run(String file, String script, Object... arguments) {

@@ -27,7 +27,7 @@ class PhoneTests {
     @ValueSource(ints = {320, 390})
     void nothingIsCutOff(int width, Page page) {
         page.size(width, 740);
-        try (var busy = new BusyEvening(new BoxOfficeApi(http), locks, operations)) {
+        try (var busy = new BusyPage(new BoxOfficeApi(http), locks, operations)) {
             busy.awaitOn(page);
             page.click("#details");
 
@@ -40,10 +40,10 @@ class PhoneTests {
     }
 
     @Test
-    void everyButtonIsWithinReachOfAFinger(Page page) {
+    void everyControlCanBeTapped(Page page) {
         page.size(360, 740);
 
-        assertThat(page.<List<String>>run("reach.js", "return outOfReach()")).isEmpty();
+        assertThat(page.<List<String>>run("reach.js", "return untappable()")).isEmpty();
         page.enter("#buyers", "8");
         page.enter("#seats", "6");
         page.click("#with-lock .action");

@@ -11,7 +11,7 @@ import org.openqa.selenium.Keys;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.client.RestTestClient;
 
-/** No test: takes the picture of the page that the sample's README shows, which also has the command. */
+/** Not a test: takes the screenshot for the sample's README, which also has the command. */
 @BrowserTest
 class Screenshot {
 
@@ -22,27 +22,27 @@ class Screenshot {
     Trio trio;
 
     @Test
-    void ofABusyEvening(Page page) throws IOException {
+    void captureBusyPage(Page page) throws IOException {
         page.size(Integer.getInteger("screenshot.width", 1280), 900);
-        page.colours(System.getProperty("screenshot.colours", "light"));
+        page.colours(System.getProperty("screenshot.colors", "light"));
         var api = new BoxOfficeApi(http);
         api.post("/api/rush?locked=false");
         api.post("/api/rush?locked=true");
         for (int place : new int[] {15, 16, 17}) {
-            api.post("/api/seats/" + api.seatOfTheEvening(place) + "/purchase?buyer=ada");
+            api.post("/api/seats/" + api.eveningSeatId(place) + "/purchase?buyer=ada");
         }
-        new BoxOfficeApi(trio.http("box-b")).post("/api/seats/" + api.seatOfTheEvening(28) + "/purchase?buyer=ada");
-        new BoxOfficeApi(trio.http("box-c")).post("/api/seats/" + api.seatOfTheEvening(29) + "/purchase?buyer=ada");
-        api.post("/api/seats/" + api.seatOfTheEvening(20) + "/reservation?buyer=ada");
-        page.click("#seat-" + api.seatOfTheEvening(21));
-        page.click("#trouble option[value=SLOW_PAYMENT]");
+        new BoxOfficeApi(trio.http("box-b")).post("/api/seats/" + api.eveningSeatId(28) + "/purchase?buyer=ada");
+        new BoxOfficeApi(trio.http("box-c")).post("/api/seats/" + api.eveningSeatId(29) + "/purchase?buyer=ada");
+        api.post("/api/seats/" + api.eveningSeatId(20) + "/reservation?buyer=ada");
+        page.click("#seat-" + api.eveningSeatId(21));
+        page.click("#fault option[value=SLOW_PAYMENT]");
         page.click("#buy");
         page.soon()
                 .untilAsserted(() ->
-                        assertThat(page.count("#story [data-kind=UNDONE]")).isEqualTo(2));
+                        assertThat(page.count("#timeline [data-kind=UNDONE]")).isEqualTo(2));
         page.expectRefusals("/purchase?");
-        api.post("/api/seats/" + api.seatOfTheEvening(22) + "/purchase?buyer=bob&trouble=OUT_OF_PAPER");
-        // By a key: a mouse that rests on the button would be seen
+        api.post("/api/seats/" + api.eveningSeatId(22) + "/purchase?buyer=bob&fault=OUT_OF_PAPER");
+        // Use the keyboard, because a hover effect would show in the screenshot
         page.script("document.getElementById('hold').focus()");
         page.press(Keys.SPACE);
         page.soon().untilAsserted(() -> {
@@ -56,7 +56,7 @@ class Screenshot {
         Files.write(target(), page.picture());
     }
 
-    /** Seen from the root of the project. */
+    /** The path is relative to the root of the project. */
     private static Path target() {
         return Path.of("../../..")
                 .resolve(System.getProperty("screenshot", "tests/system/sample/target/box-office.png"));

@@ -1,4 +1,4 @@
-/** A selector of an element, as short as it is unmistakable. */
+/** A short, unique selector of an element. */
 function selector(node) {
   if (node.id) {
     return `#${node.id}`;
@@ -12,7 +12,7 @@ function selector(node) {
 
 const focused = () => selector(document.activeElement);
 
-/** All that can be pressed, filled in or followed; of a group with one stop for the Tab key, that stop. */
+/** All controls and links that the Tab key should reach. */
 const targets = () =>
   [...document.querySelectorAll('button, input, select, textarea, summary, a[href]')]
     .filter((node) => node.checkVisibility() && node.tabIndex >= 0)

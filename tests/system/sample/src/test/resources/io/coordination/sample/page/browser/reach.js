@@ -1,4 +1,4 @@
-/** What can be pressed, filled in or followed. */
+/** All visible controls and links. */
 const targets = () => [...document.querySelectorAll('button, input, select, a[href]')].filter((node) => node.checkVisibility());
 
 /** The elements that extend beyond the window, or beyond the card that contains them. */
@@ -18,17 +18,17 @@ function exceeds(node, card) {
 const scrolls = (node) => getComputedStyle(node).overflowX === 'auto' && node.scrollWidth > node.clientWidth;
 
 /**
- * The targets that a finger misses: covered by something else, or smaller than 24 by 24 pixels with another one closer
- * than that (WCAG 2.5.8). Links within a sentence are left out, as they are there.
+ * The controls that are hard to tap: covered by another element, or smaller than 24 by 24 pixels and closer than that
+ * to another control (WCAG 2.5.8). Links inside a sentence are exempt.
  */
-function outOfReach() {
-  const fingers = targets().filter((node) => !node.matches('.skip, p a'));
-  return fingers.filter((node) => isCovered(node) || (isSmall(node) && isCrowded(node, fingers))).map(name);
+function untappable() {
+  const controls = targets().filter((node) => !node.matches('.skip, p a'));
+  return controls.filter((node) => isCovered(node) || (isSmall(node) && isCrowded(node, controls))).map(name);
 }
 
 function isCovered(node) {
   node.scrollIntoView({ block: 'center', behavior: 'instant' });
-  const { x, y } = centre(node);
+  const { x, y } = center(node);
   return !node.contains(document.elementFromPoint(x, y));
 }
 
@@ -37,13 +37,13 @@ function isSmall(node) {
   return width < 24 || height < 24;
 }
 
-/** Half a pixel is forgiven: where layout rounds, centres shift by as much. */
+/** Allows half a pixel for rounding in the layout. */
 function isCrowded(node, others) {
-  const here = centre(node);
-  return others.some((other) => other !== node && Math.hypot(here.x - centre(other).x, here.y - centre(other).y) < 23.5);
+  const here = center(node);
+  return others.some((other) => other !== node && Math.hypot(here.x - center(other).x, here.y - center(other).y) < 23.5);
 }
 
-function centre(node) {
+function center(node) {
   const { left, top, width, height } = node.getBoundingClientRect();
   return { x: left + width / 2, y: top + height / 2 };
 }

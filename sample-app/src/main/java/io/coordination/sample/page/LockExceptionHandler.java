@@ -8,9 +8,9 @@ import org.springframework.http.ProblemDetail;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
 
-/** What a buyer is told when a lock stood in the way. */
+/** Maps lock failures to HTTP responses. */
 @RestControllerAdvice
-class LockProblems {
+class LockExceptionHandler {
 
     @ExceptionHandler
     ProblemDetail notAcquired(LockNotAcquiredException e) {
@@ -22,7 +22,7 @@ class LockProblems {
     }
 
     @ExceptionHandler({LeaseLostException.class, StaleTokenException.class})
-    ProblemDetail tooLate(RuntimeException e) {
+    ProblemDetail leaseLost(RuntimeException e) {
         return ProblemDetail.forStatusAndDetail(HttpStatus.CONFLICT, e.getMessage());
     }
 }

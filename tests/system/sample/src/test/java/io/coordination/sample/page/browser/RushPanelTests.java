@@ -13,7 +13,7 @@ import org.springframework.test.web.servlet.client.RestTestClient;
 import tools.jackson.databind.JsonNode;
 
 @BrowserTest
-class RushOnThePageTests {
+class RushPanelTests {
 
     @Autowired
     RestTestClient http;
@@ -24,12 +24,12 @@ class RushOnThePageTests {
     BoxOfficeApi api;
 
     @BeforeEach
-    void talkToTheBoxOffice() {
+    void createApiClient() {
         api = new BoxOfficeApi(http);
     }
 
     @Test
-    void aRushWithoutALockIsShownAsItWas(Page page) {
+    void showsResultOfRushWithoutLock(Page page) {
         JsonNode result = rush(page, "#without-lock");
 
         assertThat(result.path("kind").asString()).isEqualTo("WITHOUT_LOCK");
@@ -37,17 +37,17 @@ class RushOnThePageTests {
     }
 
     @Test
-    void aRushWithTheLockSellsNoSeatTwice(Page page) {
+    void rushWithLockSellsNoSeatTwice(Page page) {
         JsonNode result = rush(page, "#with-lock");
 
         assertThat(result.path("kind").asString()).isEqualTo("WITH_LOCK");
         assertShown(page, "#with-lock", result);
         assertThat(page.text("#with-lock .number")).isEqualTo("0");
-        assertThat(page.text("#with-lock .verdict p")).contains("24 tickets for 24 seats: none too many.");
+        assertThat(page.text("#with-lock .verdict p")).contains("24 tickets for 24 seats: none oversold.");
         assertThat(page.count("#with-lock .house .seat[data-status=SOLD]")).isEqualTo(24);
         page.soon()
                 .untilAsserted(
-                        () -> assertThat(page.facts("#meters")).containsEntry("asked for", count(api.acquisitions())));
+                        () -> assertThat(page.facts("#meters")).containsEntry("acquisitions", count(api.acquisitions())));
     }
 
     @Test
@@ -66,7 +66,7 @@ class RushOnThePageTests {
     }
 
     @Test
-    void aCrowdThatIsTooLargeIsNotLetIn(Page page) {
+    void formRejectsTooManyBuyers(Page page) {
         JsonNode before = api.get("/api/rushes");
         page.enter("#buyers", "501");
 
@@ -78,14 +78,14 @@ class RushOnThePageTests {
     }
 
     @Test
-    void aRefusalStaysOnItsTicketUntilTheNextRush(Page page) throws InterruptedException {
+    void errorStaysUntilTheNextRush(Page page) throws InterruptedException {
         locks.run(Resource.named("rush"), anotherRush -> {
             page.click("#with-lock .action");
             page.soon()
                     .untilAsserted(
                             () -> assertThat(page.text("#with-lock .problem")).isNotEmpty());
         });
-        // A rush of somebody else makes the page draw the ticket anew
+        // Another client's rush makes the page redraw the ticket
         api.post("/api/rush?locked=true&buyers=2&seats=3");
         page.soon()
                 .untilAsserted(() -> assertThat(page.facts("#with-lock .facts")).containsEntry("seats sold", "3 of 3"));
@@ -104,17 +104,17 @@ class RushOnThePageTests {
         page.click(ticket + " .action");
         page.soon()
                 .untilAsserted(() -> assertThat(page.text("#rush-news"))
-                        .as("news of the rush; the ticket says: %s", page.text(ticket))
+                        .as("rush status; the ticket shows: %s", page.text(ticket))
                         .endsWith(" sold."));
         return api.latestRush();
     }
 
-    /** Everything that the ticket says, and each of its seats, is what the box office answers. */
+    /** Checks that the figures and the seats on the page match the API. */
     private void assertShown(Page page, String ticket, JsonNode result) {
         List<String> seats = api.get("/api/shows/" + result.path("show").asLong())
                 .path("seats")
                 .valueStream()
-                .map(RushOnThePageTests::look)
+                .map(RushPanelTests::expectedSeat)
                 .toList();
         assertThat(seats).hasSize(24);
         page.soon().untilAsserted(() -> {
@@ -126,19 +126,19 @@ class RushOnThePageTests {
                     .containsEntry("seats sold", "24 of 24")
                     .containsEntry("buyers served", result.path("buyersServed").asInt() + " of 40")
                     .containsEntry("requests", "768")
-                    .containsKeys("took", "median answer", "99 % within")
+                    .containsKeys("duration", "median response", "99th percentile")
                     .doesNotContainKey("failed requests");
-            assertThat(looks(page, ticket)).isEqualTo(seats);
+            assertThat(shownSeats(page, ticket)).isEqualTo(seats);
         });
     }
 
-    /** A seat as the page should show it: its state, and how often it was sold if that is too often. */
-    private static String look(JsonNode seat) {
+    /** The expected text of a seat: its status, and the number of sales if it was oversold. */
+    private static String expectedSeat(JsonNode seat) {
         int sales = seat.path("sales").asInt();
         return seat.path("status").asString() + (sales > 1 ? " " + sales : "");
     }
 
-    private static List<String> looks(Page page, String ticket) {
+    private static List<String> shownSeats(Page page, String ticket) {
         return page.script("""
                 const seats = [...document.querySelectorAll(`${arguments[0]} .house .seat`)];
                 return seats.map((seat) => `${seat.dataset.status} ${seat.textContent}`.trim());

@@ -9,7 +9,7 @@ import org.springframework.test.web.servlet.client.RestTestClient;
 import tools.jackson.databind.JsonNode;
 
 @BrowserTest
-class LocksOnThePageTests {
+class LockPanelTests {
 
     @Autowired
     RestTestClient http;
@@ -17,14 +17,14 @@ class LocksOnThePageTests {
     @Autowired
     DistributedLockManager locks;
 
-    /** The demonstration goes on for some seconds after this test: no other one may start it. */
+    /** The demo keeps running for a few seconds after this test, so no other test may start it. */
     @Test
-    void whoHoldsALockAndHowManyWaitIsSeenAfterTheButtonIsPressed(Page page) {
+    void holdButtonShowsHolderAndWaiters(Page page) {
         page.click("#hold");
 
         page.soon().untilAsserted(() -> {
             assertThat(page.text("#locks-news"))
-                    .isEqualTo("A seat’s lock is taken for 10 s; 3 wait for it and hold it for 1 s each.");
+                    .isEqualTo("A seat’s lock is held for 10 s. Then 3 waiters hold it for 1 s each.");
             assertThat(page.count("#evening .locked")).isEqualTo(1);
             assertThat(page.lock("hold-demo")).contains("held for").doesNotContain("waiting");
         });
@@ -40,8 +40,8 @@ class LocksOnThePageTests {
     }
 
     @Test
-    void aLockLeavesThePageWhenItIsReleasedAndStaysInTheHistory(Page page) {
-        long seat = new BoxOfficeApi(http).seatOfTheEvening(80);
+    void releasedLockMovesToHistory(Page page) {
+        long seat = new BoxOfficeApi(http).eveningSeatId(80);
         String title = "seat " + seat;
         String mark = "#evening #seat-" + seat + ".locked";
         try (var held = new HeldSeat(locks, seat, 1)) {

@@ -16,36 +16,36 @@ import org.springframework.stereotype.Repository;
  * another one undo it. Recovery does not read them.
  */
 @Repository
-class Stories {
+class Timelines {
 
     private final JdbcClient jdbc;
     private final Instances instances;
 
-    Stories(JdbcClient jdbc, Instances instances) {
+    Timelines(JdbcClient jdbc, Instances instances) {
         this.jdbc = jdbc;
         this.instances = instances;
     }
 
     enum Kind {
-        /** A step did its work. */
+        /** A step completed. */
         RAN,
-        /** The buyer got an answer. */
-        TOLD,
+        /** The buyer got a response. */
+        RESPONDED,
         /** The instance halted. */
         CRASHED,
-        /** The work of a step was undone. */
+        /** A step was rolled back. */
         UNDONE
     }
 
-    /** @param millis since the first entry */
+    /** @param millis the time since the first entry */
     record Entry(Kind kind, String text, String instance, long millis) {}
 
     void ran(Order order, String text) {
         add(order.requestKey(), order.id(), Kind.RAN, text);
     }
 
-    void told(PurchaseRequest request, String text) {
-        add(request.key(), null, Kind.TOLD, text);
+    void responded(PurchaseRequest request, String text) {
+        add(request.key(), null, Kind.RESPONDED, text);
     }
 
     void crashed(Order order) {
@@ -56,11 +56,11 @@ class Stories {
         add(order.requestKey(), order.id(), Kind.UNDONE, text);
     }
 
-    /** The oldest first; empty if the request is unknown. */
+    /** The entries of a request, oldest first. Empty if the request is unknown. */
     List<Entry> entries(String requestKey) {
         return jdbc.sql("""
                         select kind, text, instance, written_at, min(written_at) over () as begun_at
-                        from story_entry where request_key = :key order by id""")
+                        from timeline_entry where request_key = :key order by id""")
                 .param("key", requestKey)
                 .query((row, number) -> entry(row))
                 .list();
@@ -69,19 +69,19 @@ class Stories {
     /** The id of the request's latest order; empty if it never got a seat. */
     Optional<String> latestOrder(String requestKey) {
         return jdbc.sql("""
-                        select purchase from story_entry
+                        select purchase from timeline_entry
                         where request_key = :key and purchase is not null order by id desc limit 1""").param("key", requestKey).query(String.class).optional();
     }
 
     /** Deletes the entries that are older than an hour. */
     void deleteExpired() {
-        jdbc.sql("delete from story_entry where written_at < current_timestamp - interval '1' hour")
+        jdbc.sql("delete from timeline_entry where written_at < current_timestamp - interval '1' hour")
                 .update();
     }
 
     private void add(String requestKey, @Nullable String order, Kind kind, String text) {
         jdbc.sql("""
-                        insert into story_entry (request_key, purchase, kind, text, instance)
+                        insert into timeline_entry (request_key, purchase, kind, text, instance)
                         values (:key, :purchase, :kind, :text, :instance)""")
                 .param("key", requestKey)
                 .param("purchase", order)

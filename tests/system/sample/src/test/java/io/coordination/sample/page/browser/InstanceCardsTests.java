@@ -11,9 +11,9 @@ import org.springframework.test.web.servlet.client.RestTestClient;
 import tools.jackson.databind.JsonNode;
 
 @BrowserTest
-class InstancesOnThePageTests {
+class InstanceCardsTests {
 
-    private static final String NEED_A_LOCK = ":is(#hold, .action)";
+    private static final String LOCK_BUTTONS = ":is(#hold, .action)";
 
     @Autowired
     RestTestClient http;
@@ -29,26 +29,26 @@ class InstancesOnThePageTests {
     }
 
     @Test
-    void theProcessAndTheLinksOfEachAreSeen(Page page) {
+    void detailsShowIncarnationAndRoundTrips(Page page) {
         page.click("#details");
-        JsonNode ofBoxB = trio.get("box-a", "/actuator/coordination")
+        JsonNode boxB = trio.get("box-a", "/actuator/coordination")
                 .path("peers")
                 .path("members")
                 .path(0);
-        assertThat(ofBoxB.path("node").asString()).isEqualTo("box-b");
+        assertThat(boxB.path("node").asString()).isEqualTo("box-b");
 
         page.soon().untilAsserted(() -> {
-            String process = ofBoxB.path("process").asString();
+            String process = boxB.path("process").asString();
             assertThat(page.text("#instances :nth-child(2) .incarnation")).isEqualTo("incarnation " + process.substring("box-b/".length()));
             assertThat(page.text("#instances :nth-child(2) .links"))
                     .matches("to box-a [\\d.]+ m?s · to box-c [\\d.]+ m?s");
-            assertThat(page.find("#instances .trouble").isDisplayed()).isFalse();
+            assertThat(page.find("#instances .problems").isDisplayed()).isFalse();
         });
     }
 
     @Test
     void hidesIncarnationsAndTermsUntilRequested(Page page) {
-        try (var held = new HeldSeat(locks("box-b"), new BoxOfficeApi(http).seatOfTheEvening(82), 0)) {
+        try (var held = new HeldSeat(locks("box-b"), new BoxOfficeApi(http).eveningSeatId(82), 0)) {
             page.soon().untilAsserted(() -> {
                 assertThat(page.text("#instances")).containsOnlyOnce("leader of expiry");
                 assertThat(page.lock(held.title())).contains("by box-b");
@@ -63,7 +63,7 @@ class InstancesOnThePageTests {
     }
 
     @Test
-    void theConnectionsOfEachAreSeen(Page page) {
+    void detailsShowConnectionStates(Page page) {
         page.click("#details");
 
         page.soon().untilAsserted(() -> {
@@ -75,41 +75,41 @@ class InstancesOnThePageTests {
     }
 
     @Test
-    void anInstanceThatIsGoneIsSeenWithTheReason(Page page) {
+    void showsWhyAnInstanceIsGone(Page page) {
         page.click("#details");
-        pretend(page, """
+        modifyResponses(page, """
                 for (const { report } of all) {
-                  Object.assign(report.peers.members.find(({ node }) => node === 'box-c') ?? {}, { state: 'gone', problem: 'no way' });
+                  Object.assign(report.peers.members.find(({ node }) => node === 'box-c') ?? {}, { state: 'gone', problem: 'connection refused' });
                 }
                 all[2].report = null;""");
 
         page.soon().untilAsserted(() -> {
             assertThat(states(page)).containsExactly("box-a up, serves this page", "box-b up", "box-c gone");
             assertThat(page.text("#instances :nth-child(3) .role")).isEqualTo("no response");
-            assertThat(page.text("#instances :nth-child(3) .trouble"))
-                    .isEqualTo("seen from box-a: no way · seen from box-b: no way");
+            assertThat(page.text("#instances :nth-child(3) .problems"))
+                    .isEqualTo("seen from box-a: connection refused · seen from box-b: connection refused");
             assertThat(page.text("#instances :first-child .links")).endsWith(" · to box-c gone");
         });
     }
 
     @Test
-    void whileVotesDoNotCountYetNothingThatNeedsALockCanBePressed(Page page) {
+    void disablesLockButtonsWhileRecovering(Page page) {
         page.soon()
-                .untilAsserted(() -> assertThat(page.count(NEED_A_LOCK + "[aria-disabled=false]"))
+                .untilAsserted(() -> assertThat(page.count(LOCK_BUTTONS + "[aria-disabled=false]"))
                         .isEqualTo(3));
 
-        pretend(page, "all[0].ready = false; all[0].report.peers.state = 'recovering';");
+        modifyResponses(page, "all[0].ready = false; all[0].report.peers.state = 'recovering';");
 
         page.soon().untilAsserted(() -> {
             assertThat(page.text("#instances :first-child .role")).startsWith("cannot vote yet");
-            assertThat(page.text("#rush-hint")).contains("Locks work in a moment");
-            assertThat(page.count(NEED_A_LOCK + "[aria-disabled=true]")).isEqualTo(3);
+            assertThat(page.text("#rush-hint")).contains("Locks will be available in a moment");
+            assertThat(page.count(LOCK_BUTTONS + "[aria-disabled=true]")).isEqualTo(3);
         });
     }
 
     @Test
-    void anInstanceThatSaysNothingOfItsPeersIsShownByItsAnswer(Page page) {
-        pretend(page, "all.forEach(({ report }) => delete report.peers); all[2].report = null; all[2].ready = false;");
+    void fallsBackToReadinessWithoutPeerData(Page page) {
+        modifyResponses(page, "all.forEach(({ report }) => delete report.peers); all[2].report = null; all[2].ready = false;");
 
         page.soon().untilAsserted(() -> {
             assertThat(states(page)).containsExactly("box-a up, serves this page", "box-b up", "box-c gone");
@@ -118,7 +118,7 @@ class InstancesOnThePageTests {
     }
 
     @Test
-    void eachOtherInstanceServesThePageAsWell(Page page) {
+    void linksToPagesOfOtherInstances(Page page) {
         page.click("#instances a");
 
         page.soon().untilAsserted(() -> {
@@ -128,8 +128,8 @@ class InstancesOnThePageTests {
     }
 
     @Test
-    void whoHoldsASeatAndWhoWaitsIsSeenWhicheverInstancesTheyAre(Page page) {
-        long seat = new BoxOfficeApi(http).seatOfTheEvening(81);
+    void showsHolderAndWaitersOfAllInstances(Page page) {
+        long seat = new BoxOfficeApi(http).eveningSeatId(81);
         try (var held = new HeldSeat(locks("box-b"), seat, 1)) {
             held.addWaiting(locks("box-c"), 2);
             page.soon()
@@ -143,17 +143,17 @@ class InstancesOnThePageTests {
         return trio.instance(box).getBean(DistributedLockManager.class);
     }
 
-    /** From now on the page is told something else of the instances: what the script makes of the true answer. */
-    private static void pretend(Page page, String script) {
+    /** Applies the script to each later response of api/instances before the page sees it. */
+    private static void modifyResponses(Page page, String script) {
         page.script("""
-                const ask = window.fetch;
+                const originalFetch = window.fetch;
                 const change = new Function('all', arguments[0]);
                 window.fetch = async (path, options) => {
-                  const answer = await ask(path, options);
+                  const response = await originalFetch(path, options);
                   if (path !== 'api/instances') {
-                    return answer;
+                    return response;
                   }
-                  const all = await answer.json();
+                  const all = await response.json();
                   change(all);
                   return Response.json(all);
                 };

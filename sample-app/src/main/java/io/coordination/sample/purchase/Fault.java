@@ -1,10 +1,10 @@
 package io.coordination.sample.purchase;
 
-/** What goes wrong in a purchase, as the visitor of the page wishes. */
-enum Trouble {
+/** The fault that a purchase simulates. The visitor selects it on the page. */
+enum Fault {
     NONE,
     CARD_DECLINED,
-    /** The card company answers after the time of the purchase is up, and has taken the money. */
+    /** The payment provider charges the card after the purchase has timed out. */
     SLOW_PAYMENT,
     OUT_OF_PAPER,
     /** The JVM halts after the charge, before the ticket is issued. */

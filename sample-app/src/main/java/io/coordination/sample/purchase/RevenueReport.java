@@ -7,24 +7,24 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
-/** Logs the takings each minute. All instances schedule this job, and one of them runs each tick. */
+/** Logs the revenue every minute. All instances schedule this job, and each tick runs on only one of them. */
 @Component
-class Takings {
+class RevenueReport {
 
-    private static final Logger log = LoggerFactory.getLogger(Takings.class);
+    private static final Logger LOG = LoggerFactory.getLogger(RevenueReport.class);
 
     private final JdbcClient jdbc;
 
-    Takings(JdbcClient jdbc) {
+    RevenueReport(JdbcClient jdbc) {
         this.jdbc = jdbc;
     }
 
     @Scheduled(cron = "0 * * * * *")
-    @SchedulerLock(name = "takings")
+    @SchedulerLock(name = "revenue-report")
     void report() {
         long cents = jdbc.sql("select coalesce(sum(cents), 0) from payment")
                 .query(Long.class)
                 .single();
-        log.info("The box office has taken {} cents.", cents);
+        LOG.info("The total revenue is {} cents.", cents);
     }
 }

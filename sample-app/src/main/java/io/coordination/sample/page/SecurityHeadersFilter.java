@@ -8,11 +8,11 @@ import java.io.IOException;
 import org.springframework.stereotype.Component;
 import org.springframework.web.filter.OncePerRequestFilter;
 
-/** Forbids browsers to load anything from elsewhere, to run inline scripts, and to show the page inside another one. */
+/** Sets security headers that forbid foreign resources, inline scripts and framing. */
 @Component
-class PageHeaders extends OncePerRequestFilter {
+class SecurityHeadersFilter extends OncePerRequestFilter {
 
-    /** The page of the starter has a policy of its own, for its inline script. */
+    /** The starter's page sets its own policy, which allows its inline script. */
     @Override
     protected boolean shouldNotFilter(HttpServletRequest request) {
         return request.getServletPath().equals("/actuator/coordinationpage");

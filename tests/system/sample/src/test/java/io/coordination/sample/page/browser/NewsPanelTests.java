@@ -11,7 +11,7 @@ import org.springframework.messaging.simp.SimpMessagingTemplate;
 import org.springframework.test.web.servlet.client.RestTestClient;
 
 @BrowserTest
-class NewsOnThePageTests {
+class NewsPanelTests {
 
     @Autowired
     RestTestClient http;
@@ -20,12 +20,12 @@ class NewsOnThePageTests {
     Trio trio;
 
     @Test
-    void whatPurchasesAtOtherInstancesDidIsSeenInItsOrder(Page page) {
+    void showsNewsOfOtherInstancesInOrder(Page page) {
         buy("box-b", 60, "CARD_DECLINED");
         buy("box-c", 61, "NONE");
 
         page.soon().untilAsserted(() -> {
-            assertThat(page.text("#news-title")).isEqualTo("Latest news at box-a");
+            assertThat(page.text("#news-title")).isEqualTo("Latest news on box-a");
             assertThat(lines(page))
                     .containsSubsequence("F1 reserved at box-b", "F1 free again at box-b, latest")
                     .containsSubsequence("F2 reserved at box-c", "F2 sold at box-c, latest")
@@ -34,20 +34,20 @@ class NewsOnThePageTests {
     }
 
     @Test
-    void aLineStaysInPlaceWhileOthersCome(Page page) {
+    void existingLinesAreNotRedrawn(Page page) {
         buy("box-b", 62, "NONE");
         page.soon().untilAsserted(() -> assertThat(lines(page)).last().isEqualTo("F3 sold at box-b, latest"));
         page.script("document.querySelector('#news li:last-child').dataset.seen = 'yes'");
 
         buy("box-c", 63, "NONE");
 
-        // Whoever listens to the page would be told again of a line that is drawn anew
+        // A screen reader would announce a redrawn line again
         page.soon().untilAsserted(() -> assertThat(lines(page)).last().isEqualTo("F4 sold at box-c, latest"));
         assertThat(page.text("#news [data-seen]")).startsWith("F3");
     }
 
     @Test
-    void aSeatThatAnotherInstanceSellsChangesColourWithoutARequest(Page page) {
+    void remoteSaleUpdatesSeatWithoutPolling(Page page) {
         SpanningBroker broker = trio.instance("box-b").getBean(SpanningBroker.class);
         long before = broker.counts().sent();
         page.script("window.fetch = () => new Promise(() => {})");
@@ -58,13 +58,13 @@ class NewsOnThePageTests {
 
         buy("box-b", 64, "NONE");
 
-        String sold = "#seat-" + new BoxOfficeApi(http).seatOfTheEvening(64) + "[data-status=SOLD]";
+        String sold = "#seat-" + new BoxOfficeApi(http).eveningSeatId(64) + "[data-status=SOLD]";
         page.soon().untilAsserted(() -> assertThat(page.count(sold)).isEqualTo(1));
     }
 
-    private void buy(String box, int place, String trouble) {
-        long seat = new BoxOfficeApi(http).seatOfTheEvening(place);
-        new BoxOfficeApi(trio.http(box)).post("/api/seats/" + seat + "/purchase?buyer=ada&trouble=" + trouble);
+    private void buy(String box, int place, String fault) {
+        long seat = new BoxOfficeApi(http).eveningSeatId(place);
+        new BoxOfficeApi(trio.http(box)).post("/api/seats/" + seat + "/purchase?buyer=ada&fault=" + fault);
     }
 
     private static List<String> lines(Page page) {

@@ -12,23 +12,23 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * The state of each order, in the database of all instances. Whoever changes it has the lock of the seat, and its definition says
- * whether it may: of one who pays and one who lets it expire at the same moment, the second is refused.
+ * Stores the state of each order in the shared database. Callers must hold the lock of the seat. The state machine
+ * refuses invalid transitions: if a payment and an expiry race, the second one fails.
  */
 @Repository
-class OrderBook {
+class OrderRepository {
 
     private final JdbcClient jdbc;
     private final SharedStates states;
     private final DistributedLockManager locks;
 
-    OrderBook(JdbcClient jdbc, SharedStates states, DistributedLockManager locks) {
+    OrderRepository(JdbcClient jdbc, SharedStates states, DistributedLockManager locks) {
         this.jdbc = jdbc;
         this.states = states;
         this.locks = locks;
     }
 
-    /** In the transaction that reserves its seat. */
+    /** Must be called in the transaction that reserves the seat. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void begin(Order order) {
         jdbc.sql("insert into purchase (id, seat_id) values (:id, :seat)")
@@ -38,9 +38,9 @@ class OrderBook {
     }
 
     /**
-     * In a transaction, if there is one: then what belongs to it is written with it, or not at all.
+     * Changes the state of an order. Joins the caller's transaction, if there is one.
      *
-     * @throws PurchaseRefusedException if the order is in a state from which nothing leads there, or a later holder of the lock was first
+     * @throws PurchaseRefusedException if the transition is not allowed, or a later lock holder has already written
      */
     @Transactional
     public void move(String order, OrderState to) {
@@ -48,13 +48,13 @@ class OrderBook {
         AtomicStateManager<OrderState, Void> state = states.of(OrderState.ORDER, order, lease);
         if (!transition(state, to)) {
             throw new PurchaseRefusedException(
-                    HttpStatus.CONFLICT, "The order is " + state.state() + ", and cannot be " + to + " any more.");
+                    HttpStatus.CONFLICT, "The order is " + state.state() + ", and cannot change to " + to + ".");
         }
     }
 
-    /** Ends an order that has no ticket, and for which nothing is owed any more. Does nothing if it has ended, or never began. */
+    /** Ends an order whose steps were rolled back. Does nothing if the order has already ended, or does not exist. */
     @Transactional
-    public void giveUp(String order) {
+    public void cancel(String order) {
         state(order)
                 .filter(state -> !OrderState.ORDER.ends().contains(state))
                 .ifPresent(

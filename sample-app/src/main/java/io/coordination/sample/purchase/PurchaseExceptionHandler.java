@@ -9,40 +9,40 @@ import org.springframework.http.ProblemDetail;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
 
-/** What a buyer is told when a purchase failed. */
+/** Maps the failures of a purchase to HTTP responses. */
 @RestControllerAdvice
-class PurchaseProblems {
+class PurchaseExceptionHandler {
 
     @ExceptionHandler
     ProblemDetail refused(PurchaseRefusedException e) {
-        return ProblemDetail.forStatusAndDetail(e.status(), words(e));
+        return ProblemDetail.forStatusAndDetail(e.status(), message(e));
     }
 
     @ExceptionHandler
-    ProblemDetail tookTooLong(OperationTimeoutException e) {
-        return ProblemDetail.forStatusAndDetail(HttpStatus.GATEWAY_TIMEOUT, words(e));
+    ProblemDetail timedOut(OperationTimeoutException e) {
+        return ProblemDetail.forStatusAndDetail(HttpStatus.GATEWAY_TIMEOUT, message(e));
     }
 
     @ExceptionHandler({OperationRejectedException.class, OperationCancelledException.class})
-    ProblemDetail notTaken(RuntimeException e) {
+    ProblemDetail rejected(RuntimeException e) {
         return ProblemDetail.forStatusAndDetail(
-                isDuplicate(e) ? HttpStatus.CONFLICT : HttpStatus.SERVICE_UNAVAILABLE, words(e));
+                isDuplicate(e) ? HttpStatus.CONFLICT : HttpStatus.SERVICE_UNAVAILABLE, message(e));
     }
 
     @ExceptionHandler
     ProblemDetail refusedByJournal(DurableOperationException e) {
         return ProblemDetail.forStatusAndDetail(
-                hasOtherArguments(e) ? HttpStatus.UNPROCESSABLE_CONTENT : HttpStatus.SERVICE_UNAVAILABLE, words(e));
+                hasOtherArguments(e) ? HttpStatus.UNPROCESSABLE_CONTENT : HttpStatus.SERVICE_UNAVAILABLE, message(e));
     }
 
-    static String words(Throwable e) {
-        if (e instanceof OperationTimeoutException late) {
-            return late.phase() == OperationTimeoutException.Phase.QUEUED
-                    ? "Too many wait for this seat. Nothing was charged; try again."
-                    : "This takes too long. What was charged is paid back, and the seat is free again soon.";
+    static String message(Throwable e) {
+        if (e instanceof OperationTimeoutException timeout) {
+            return timeout.phase() == OperationTimeoutException.Phase.QUEUED
+                    ? "Too many buyers are waiting for this seat. Nothing was charged; try again."
+                    : "The purchase timed out. Any charge will be refunded, and the seat will be released.";
         }
         if (isDuplicate(e)) {
-            return "A purchase with this Idempotency-Key is not over yet. Repeat the request later.";
+            return "A purchase with this Idempotency-Key is still running. Retry later.";
         }
         if (hasOtherArguments(e)) {
             return "This Idempotency-Key belongs to another purchase. Each purchase must have its own key.";

@@ -13,10 +13,10 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.client.RestTestClient;
 
 @BrowserTest
-class ColourTests {
+class ColorTests {
 
-    /** What WCAG 2 asks of ordinary text at level AA. Here large text has it as well. */
-    private static final double ENOUGH = 4.5;
+    /** The minimum of WCAG 2 level AA for normal text. It is applied to large text too. */
+    private static final double MIN_CONTRAST = 4.5;
 
     @Autowired
     RestTestClient http;
@@ -29,13 +29,13 @@ class ColourTests {
 
     @ParameterizedTest
     @ValueSource(strings = {"light", "dark"})
-    void everyTextCanBeRead(String scheme, Page page) {
+    void allTextHasEnoughContrast(String scheme, Page page) {
         page.colours(scheme);
-        try (var busy = new BusyEvening(new BoxOfficeApi(http), locks, operations)) {
+        try (var busy = new BusyPage(new BoxOfficeApi(http), locks, operations)) {
             busy.awaitOn(page);
             page.click("#details");
 
-            List<Map<String, Object>> texts = page.run("colours.js", "showWhatIsRare(); return texts()");
+            List<Map<String, Object>> texts = page.run("colors.js", "showRareStates(); return texts()");
             assertThat(texts)
                     .extracting(text -> text.get("text"))
                     .contains(
@@ -46,18 +46,18 @@ class ColourTests {
                             "rare",
                             "The books balance:",
                             "undone",
-                            "45 € paid back",
+                            "45 € refunded",
                             "Hold a seat’s lock for 10 s");
             assertThat(texts.stream()
-                            .filter(text -> contrast(text) < ENOUGH)
-                            .map(text -> text.get("place") + " in " + text.get("colour") + ": " + contrast(text))
+                            .filter(text -> contrast(text) < MIN_CONTRAST)
+                            .map(text -> text.get("place") + " in " + text.get("color") + ": " + contrast(text))
                             .distinct())
                     .isEmpty();
         }
     }
 
     @Test
-    void inTheDarkThePageIsDark(Page page) {
+    void followsPreferredColorScheme(Page page) {
         page.colours("light");
         assertThat(luminance(page, "backgroundColor")).isGreaterThan(0.7);
         assertThat(luminance(page, "color")).isLessThan(0.1);
@@ -73,7 +73,7 @@ class ColourTests {
 
     private static double luminance(Page page, String property) {
         Number luminance = page.run(
-                "colours.js", "return luminance(rgba(getComputedStyle(document.body)[arguments[0]]))", property);
+                "colors.js", "return luminance(rgba(getComputedStyle(document.body)[arguments[0]]))", property);
         return luminance.doubleValue();
     }
 }

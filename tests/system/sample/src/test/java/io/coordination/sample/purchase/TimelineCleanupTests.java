@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 
 @BoxOfficeTest
-class ExpiryTests {
+class TimelineCleanupTests {
 
     private static final List<String> BOXES = List.of("box-a", "box-b", "box-c");
 
@@ -20,21 +20,21 @@ class ExpiryTests {
     Trio trio;
 
     @Test
-    void oneInstanceLeadsAndAllSayWhich() {
+    void allInstancesReportTheSameLeader() {
         await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
-            List<String> leading = BOXES.stream()
+            List<String> leaders = BOXES.stream()
                     .filter(box -> trio.instance(box)
                             .getBean(InstanceCoordinator.class)
-                            .isLeader(Expiry.GROUP))
+                            .isLeader(TimelineCleanup.GROUP))
                     .toList();
-            assertThat(leading).hasSize(1);
+            assertThat(leaders).hasSize(1);
             for (String box : BOXES) {
                 assertThat(trio.get(box, "/actuator/coordination")
                                 .path("elections")
                                 .path(0)
                                 .path("leader")
                                 .asString())
-                        .startsWith(leading.get(0) + "/");
+                        .startsWith(leaders.get(0) + "/");
             }
         });
     }

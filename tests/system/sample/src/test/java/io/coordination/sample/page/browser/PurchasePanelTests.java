@@ -11,7 +11,7 @@ import org.springframework.test.web.servlet.client.RestTestClient;
 import tools.jackson.databind.JsonNode;
 
 @BrowserTest
-class PurchaseOnThePageTests {
+class PurchasePanelTests {
 
     @Autowired
     RestTestClient http;
@@ -19,78 +19,78 @@ class PurchaseOnThePageTests {
     BoxOfficeApi api;
 
     @BeforeEach
-    void talkToTheBoxOffice() {
+    void createApiClient() {
         api = new BoxOfficeApi(http);
     }
 
     @Test
-    void aPurchaseIsToldStepByStep(Page page) {
+    void showsEachStepOfAPurchase(Page page) {
         choose(page, 40);
         buy(page, "NONE");
 
         page.soon().untilAsserted(() -> {
             assertThat(page.text("#choice")).isEqualTo("Seat D5 is yours.");
             assertThat(page.text("#purchase-title")).isEqualTo("Your purchase of seat D5");
-            assertThat(story(page))
+            assertThat(timeline(page))
                     .containsExactly(
                             "done seat reserved",
                             "done 45 € charged",
                             "done ticket issued",
-                            "you were told the seat is yours");
+                            "response the seat is yours");
             assertThat(page.count(seat(40) + "[data-status=SOLD]")).isEqualTo(1);
-            assertThat(page.text("#till")).isEqualTo(till());
+            assertThat(page.text("#revenue")).isEqualTo(revenue());
         });
-        assertThat(page.find("#till b").getText()).isEqualTo("The books balance:");
+        assertThat(page.find("#revenue b").getText()).isEqualTo("The books balance:");
     }
 
     @Test
-    void whatFailedIsSeenUndoneInReverse(Page page) {
+    void showsRollbacksInReverseOrder(Page page) {
         choose(page, 41);
         buy(page, "OUT_OF_PAPER");
 
         page.soon().untilAsserted(() -> {
             assertThat(page.text("#choice")).startsWith("The printer is out of paper.");
-            assertThat(story(page))
+            assertThat(timeline(page))
                     .containsExactly(
                             "done seat reserved",
                             "done 45 € charged",
-                            "undone 45 € paid back",
+                            "undone 45 € refunded",
                             "undone seat free again",
-                            "you were told " + page.text("#choice"));
-            assertThat(page.text("#story-news")).isEqualTo("2 steps undone: 45 € paid back, seat free again.");
+                            "response " + page.text("#choice"));
+            assertThat(page.text("#timeline-news")).isEqualTo("2 steps undone: 45 € refunded, seat free again.");
             assertThat(page.count(seat(41) + "[data-status=FREE]")).isEqualTo(1);
             assertThat(rows(page, "#recent")).anyMatch(row -> row.matches("purchase failed .* issue, charge, reserve"));
-            assertThat(page.text("#till")).isEqualTo(till());
+            assertThat(page.text("#revenue")).isEqualTo(revenue());
         });
         page.expectRefusals("/purchase?");
     }
 
     @Test
-    void aBuyerIsToldOfATimeOutWhileThePurchaseStillRuns(Page page) {
+    void showsTimeoutWhileThePurchaseStillRuns(Page page) {
         choose(page, 42);
         buy(page, "SLOW_PAYMENT");
         page.soon()
                 .untilAsserted(() -> assertThat(page.text("#operations"))
-                        .contains("purchase of seat " + id(42), "priority medium", "runs for"));
+                        .contains("purchase of seat " + id(42), "priority medium", "running for"));
         var next = CompletableFuture.runAsync(() -> api.post("/api/seats/" + id(42) + "/purchase?buyer=bob"));
         page.soon()
                 .untilAsserted(() -> assertThat(page.text("#operation-counts")).startsWith("1 queued"));
 
         page.soon()
-                .untilAsserted(() -> assertThat(story(page))
+                .untilAsserted(() -> assertThat(timeline(page))
                         .containsExactly(
                                 "done seat reserved",
-                                "you were told " + page.text("#choice"),
-                                "to come a step still runs; when it ends, all is undone"));
-        assertThat(page.text("#choice")).startsWith("This takes too long.");
+                                "response " + page.text("#choice"),
+                                "pending the rollback starts when the running step ends"));
+        assertThat(page.text("#choice")).startsWith("The purchase timed out.");
 
         page.soon()
-                .untilAsserted(() -> assertThat(story(page))
+                .untilAsserted(() -> assertThat(timeline(page))
                         .containsExactly(
                                 "done seat reserved",
-                                "you were told " + page.text("#choice"),
+                                "response " + page.text("#choice"),
                                 "done late 45 € charged",
-                                "undone 45 € paid back",
+                                "undone 45 € refunded",
                                 "undone seat free again"));
         next.join();
         page.soon()
@@ -100,7 +100,7 @@ class PurchaseOnThePageTests {
     }
 
     @Test
-    void theCrashButtonSaysWhyItIsDisabledInOneJvm(Page page) {
+    void crashButtonIsDisabledInASharedJvm(Page page) {
         choose(page, 43);
 
         assertThat(page.count("#buy[aria-disabled=false]")).isEqualTo(1);
@@ -112,15 +112,15 @@ class PurchaseOnThePageTests {
         page.click(seat(place));
     }
 
-    private static void buy(Page page, String trouble) {
-        page.click("#trouble option[value=" + trouble + "]");
+    private static void buy(Page page, String fault) {
+        page.click("#fault option[value=" + fault + "]");
         page.click("#buy");
     }
 
     /** Each line without its time. */
-    static List<String> story(Page page) {
+    static List<String> timeline(Page page) {
         return page.script("""
-                const lines = [...document.querySelectorAll('#story li')];
+                const lines = [...document.querySelectorAll('#timeline li')];
                 return lines.map((line) => [...line.children].slice(1).map((part) => part.innerText).join(' '));
                 """);
     }
@@ -132,10 +132,10 @@ class PurchaseOnThePageTests {
                 """, body);
     }
 
-    private String till() {
+    private String revenue() {
         JsonNode books = api.get("/api/shows/evening/books");
         int charges = books.path("charges").asInt();
-        return "The books balance: %d %s at €45, €%d in the till; %d %s, %d paid back."
+        return "The books balance: %d %s at €45, revenue €%d; %d %s, %d refunded."
                 .formatted(
                         books.path("tickets").asInt(),
                         books.path("tickets").asInt() == 1 ? "ticket" : "tickets",
@@ -146,7 +146,7 @@ class PurchaseOnThePageTests {
     }
 
     private long id(int place) {
-        return api.seatOfTheEvening(place);
+        return api.eveningSeatId(place);
     }
 
     private String seat(int place) {

@@ -5,23 +5,23 @@ import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
-/** Deletes the stories of old purchases. The job is scheduled on all instances, and runs only on the leader. */
+/** Deletes the timelines of old purchases. The job is scheduled on all instances, and runs only on the leader. */
 @Component
 @EnableScheduling
-class Expiry {
+class TimelineCleanup {
 
     static final String GROUP = "expiry";
 
-    private final Stories stories;
+    private final Timelines timelines;
 
-    Expiry(Stories stories) {
-        this.stories = stories;
+    TimelineCleanup(Timelines timelines) {
+        this.timelines = timelines;
     }
 
-    /** Needs no fencing token: a former leader that still runs deletes only rows that its successor would delete too. */
+    /** Needs no fencing token: a former leader that is still running deletes only rows that its successor would delete too. */
     @Scheduled(fixedDelay = 5_000)
     @LeaderOnly(GROUP)
     void expire() {
-        stories.deleteExpired();
+        timelines.deleteExpired();
     }
 }

@@ -17,7 +17,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.transaction.support.TransactionTemplate;
 
 @BoxOfficeTest
-class OrderBookTests {
+class OrderRepositoryTests {
 
     private static final int ORDERS = 20;
     private static final Executor THREADS = task -> new Thread(task).start();
@@ -32,37 +32,37 @@ class OrderBookTests {
     TransactionTemplate transaction;
 
     @Test
-    void anOrderThatIsPaidAndExpiresAtTheSameMomentDoesOneOfThem() {
-        long seat = shows.open("Tour", 1).seats().get(0).id();
-        OrderBook orders = trio.instance("box-a").getBean(OrderBook.class);
-        List<OrderState> ends = new ArrayList<>();
+    void onlyOneOfPaymentAndExpiryWins() {
+        long seat = shows.create("Tour", 1).seats().get(0).id();
+        OrderRepository orders = trio.instance("box-a").getBean(OrderRepository.class);
+        List<OrderState> finalStates = new ArrayList<>();
         for (int i = 0; i < ORDERS; i++) {
-            Order order = new Order("race " + i + " of " + seat, "key", seat, "ada", Trouble.NONE);
+            Order order = new Order("race " + i + " of " + seat, "key", seat, "ada", Fault.NONE);
             transaction.executeWithoutResult(status -> orders.begin(order));
-            CyclicBarrier together = new CyclicBarrier(2);
+            CyclicBarrier barrier = new CyclicBarrier(2);
 
-            CompletableFuture<Boolean> paid = move("box-b", order, OrderState.PAID, together);
-            CompletableFuture<Boolean> expired = move("box-c", order, OrderState.EXPIRED, together);
+            CompletableFuture<Boolean> paid = move("box-b", order, OrderState.PAID, barrier);
+            CompletableFuture<Boolean> expired = move("box-c", order, OrderState.EXPIRED, barrier);
 
             assertThat(paid.join()).isNotEqualTo(expired.join());
-            ends.add(orders.state(order.id()).orElseThrow());
-            assertThat(ends.get(i)).isEqualTo(paid.join() ? OrderState.PAID : OrderState.EXPIRED);
+            finalStates.add(orders.state(order.id()).orElseThrow());
+            assertThat(finalStates.get(i)).isEqualTo(paid.join() ? OrderState.PAID : OrderState.EXPIRED);
         }
-        assertThat(ends).containsOnly(OrderState.PAID, OrderState.EXPIRED);
+        assertThat(finalStates).containsOnly(OrderState.PAID, OrderState.EXPIRED);
     }
 
-    /** Whether it was. */
-    private CompletableFuture<Boolean> move(String box, Order order, OrderState to, CyclicBarrier together) {
+    /** Completes with whether the transition succeeded. */
+    private CompletableFuture<Boolean> move(String box, Order order, OrderState to, CyclicBarrier barrier) {
         return CompletableFuture.supplyAsync(
                 () -> {
                     try {
-                        together.await();
+                        barrier.await();
                         trio.instance(box)
                                 .getBean(DistributedLockManager.class)
                                 .run(
                                         Resource.of("seat", Long.toString(order.seatId())),
                                         lease -> trio.instance(box)
-                                                .getBean(OrderBook.class)
+                                                .getBean(OrderRepository.class)
                                                 .move(order.id(), to));
                         return true;
                     } catch (PurchaseRefusedException refused) {

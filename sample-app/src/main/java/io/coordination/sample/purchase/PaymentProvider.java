@@ -11,24 +11,24 @@ import org.springframework.http.HttpStatus;
 import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 import org.springframework.stereotype.Component;
 
-/** A stand-in for the company that the box office asks for the money of its buyers. */
+/** Simulates an external payment provider. */
 @Component
-class CardCompany implements DisposableBean {
+class PaymentProvider implements DisposableBean {
 
-    /** Longer than a purchase may take. */
-    private static final Duration SLOW = Duration.ofSeconds(8);
+    /** Longer than the timeout of a purchase. */
+    private static final Duration SLOW_PAYMENT_DELAY = Duration.ofSeconds(8);
 
-    private final ExecutorService threads = Executors.newFixedThreadPool(2, new CustomizableThreadFactory("cards-"));
-    private final Executor slow = CompletableFuture.delayedExecutor(SLOW.toMillis(), TimeUnit.MILLISECONDS, threads);
+    private final ExecutorService threads = Executors.newFixedThreadPool(2, new CustomizableThreadFactory("payment-provider-"));
+    private final Executor delayed = CompletableFuture.delayedExecutor(SLOW_PAYMENT_DELAY.toMillis(), TimeUnit.MILLISECONDS, threads);
 
-    /** Completes when the money is there; exceptionally if the card is declined. Heeds no cancellation. */
-    CompletableFuture<Void> ask(Trouble trouble) {
-        return switch (trouble) {
+    /** Completes when the card is charged, and fails if it is declined. Ignores cancellation. */
+    CompletableFuture<Void> charge(Fault fault) {
+        return switch (fault) {
             case CARD_DECLINED ->
                 CompletableFuture.failedFuture(new PurchaseRefusedException(
                         HttpStatus.PAYMENT_REQUIRED,
-                        "The card was declined. Nothing was charged, the seat is free again."));
-            case SLOW_PAYMENT -> CompletableFuture.runAsync(() -> {}, slow);
+                        "The card was declined. Nothing was charged, and the seat is free again."));
+            case SLOW_PAYMENT -> CompletableFuture.runAsync(() -> {}, delayed);
             default -> CompletableFuture.completedFuture(null);
         };
     }

@@ -11,15 +11,15 @@ import org.yaml.snakeyaml.Yaml;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What the repository has for whoever operates an application. */
-final class OperatingFiles {
+/** Reads the files in the folder deployment, and the operating guide. */
+final class DeploymentFiles {
 
     static final Path FOLDER = Path.of("../../..", "deployment");
     static final Path GUIDE = Path.of("../../..", "docs", "operating.md");
 
     private static final JsonMapper JSON = new JsonMapper();
 
-    private OperatingFiles() {}
+    private DeploymentFiles() {}
 
     static Stream<JsonNode> alerts() {
         return yaml("prometheus/coordination.rules.yml")
@@ -33,7 +33,7 @@ final class OperatingFiles {
         return JSON.readTree(read(FOLDER.resolve("grafana/coordination.json")));
     }
 
-    /** The documents of a file. */
+    /** Parses all YAML documents of a file. */
     static List<JsonNode> yaml(String file) {
         List<JsonNode> documents = new ArrayList<>();
         new Yaml().loadAll(read(FOLDER.resolve(file))).forEach(document -> documents.add(JSON.valueToTree(document)));

@@ -6,21 +6,21 @@ import io.coordination.lock.DistributedLockManager;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Where the buyers of a rush are served: the same code without a lock, and with one. */
+/** The same sale with a lock and without one. The buyers of a rush call these methods. */
 @Service
-class Counter {
+class TicketCounter {
 
     private final CheckThenAct seats;
     private final DistributedLockManager locks;
     private final JdbcFencingGuard fence;
 
-    Counter(CheckThenAct seats, DistributedLockManager locks, JdbcFencingGuard fence) {
+    TicketCounter(CheckThenAct seats, DistributedLockManager locks, JdbcFencingGuard fence) {
         this.seats = seats;
         this.locks = locks;
         this.fence = fence;
     }
 
-    /** Sells a seat twice when two buyers come at the same time. A transaction alone does not help. */
+    /** Can sell a seat twice to concurrent buyers. A transaction alone does not prevent that. */
     @Transactional
     SaleOutcome buyWithoutLock(long seatId, String buyer) {
         return seats.sell(seatId, buyer);
@@ -48,7 +48,7 @@ class Counter {
         return seats.release(seatId, buyer);
     }
 
-    /** A lease can end unnoticed, for instance while the machine was suspended: then the database refuses the write. */
+    /** A lease can expire unnoticed, for example while the machine is suspended. The database then refuses the write. */
     private void refuseStaleLease() {
         fence.check(locks.current().orElseThrow());
     }

@@ -15,44 +15,44 @@ import org.springframework.stereotype.Component;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Asks all instances the same over HTTP, this one included. One that is gone delays the answers, but not for long. */
+/** An HTTP client for the instances, including this one. An unreachable instance delays the result by at most the timeout. */
 @Component
-public class Everyone implements DisposableBean {
+public class InstancesClient implements DisposableBean {
 
     private final Instances instances;
     private final JsonMapper json;
-    private final ExecutorService threads = Executors.newFixedThreadPool(2, new CustomizableThreadFactory("everyone-"));
+    private final ExecutorService threads = Executors.newFixedThreadPool(2, new CustomizableThreadFactory("instances-client-"));
     private final HttpClient client = HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
             .executor(threads)
             .build();
 
-    Everyone(Instances instances, JsonMapper json) {
+    InstancesClient(Instances instances, JsonMapper json) {
         this.instances = instances;
         this.json = json;
     }
 
     /**
-     * What they answer to this path and query, by their names. An instance is left out if it does not answer, or not with
-     * success.
+     * Sends a GET request to all instances, and returns the bodies by instance name. Omits instances that do not
+     * respond with 200.
      */
-    public <T> CompletableFuture<Map<String, T>> ask(String pathAndQuery, Class<T> answer) {
-        Map<String, CompletableFuture<HttpResponse<String>>> asked = new TreeMap<>();
-        instances.addresses().keySet().forEach(instance -> asked.put(instance, get(instance, pathAndQuery)));
-        return CompletableFuture.allOf(asked.values().toArray(CompletableFuture<?>[]::new))
-                .handle((all, oneHasFailed) -> {
-                    Map<String, T> answers = new TreeMap<>();
-                    asked.forEach((instance, response) -> {
+    public <T> CompletableFuture<Map<String, T>> getFromAll(String pathAndQuery, Class<T> type) {
+        Map<String, CompletableFuture<HttpResponse<String>>> responses = new TreeMap<>();
+        instances.addresses().keySet().forEach(instance -> responses.put(instance, get(instance, pathAndQuery)));
+        return CompletableFuture.allOf(responses.values().toArray(CompletableFuture<?>[]::new))
+                .handle((all, failure) -> {
+                    Map<String, T> bodies = new TreeMap<>();
+                    responses.forEach((instance, response) -> {
                         if (!response.isCompletedExceptionally()
                                 && response.join().statusCode() == 200) {
-                            answers.put(instance, read(response.join(), answer));
+                            bodies.put(instance, read(response.join(), type));
                         }
                     });
-                    return answers;
+                    return bodies;
                 });
     }
 
-    /** Sends a request to one instance. The future fails if that instance does not answer. */
+    /** Sends a request to one instance. The future fails if that instance does not respond. */
     public CompletableFuture<HttpResponse<String>> send(HttpRequest request) {
         return client.sendAsync(request, HttpResponse.BodyHandlers.ofString());
     }
@@ -70,12 +70,12 @@ public class Everyone implements DisposableBean {
         return send(request);
     }
 
-    private <T> T read(HttpResponse<String> response, Class<T> answer) {
+    private <T> T read(HttpResponse<String> response, Class<T> type) {
         try {
-            return json.readValue(response.body(), answer);
+            return json.readValue(response.body(), type);
         } catch (JacksonException e) {
             throw new IllegalStateException(
-                    response.uri() + " answers something else than expected. Does another program listen there?", e);
+                    response.uri() + " sent an unexpected response. Check whether another program uses this port.", e);
         }
     }
 }

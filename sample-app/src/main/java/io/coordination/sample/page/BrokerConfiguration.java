@@ -13,10 +13,10 @@ import org.springframework.web.socket.config.annotation.EnableWebSocketMessageBr
 import org.springframework.web.socket.config.annotation.StompEndpointRegistry;
 import org.springframework.web.socket.config.annotation.WebSocketMessageBrokerConfigurer;
 
-/** Spring's simple broker, as in an application with one instance. Browsers only listen. */
+/** Configures Spring's simple broker as for a single instance. Browsers may subscribe, but not send. */
 @Configuration(proxyBeanMethods = false)
 @EnableWebSocketMessageBroker
-class Broker implements WebSocketMessageBrokerConfigurer {
+class BrokerConfiguration implements WebSocketMessageBrokerConfigurer {
     @Override
     public void registerStompEndpoints(StompEndpointRegistry registry) {
         registry.addEndpoint("/stomp");

@@ -1,0 +1,28 @@
+package io.coordination.sample.rush;
+
+import io.coordination.sample.show.Seat;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** A seat, and the buyers who request it concurrently. */
+record ContestedSeat(Seat seat, List<String> buyers) {
+
+    /** Enough buyers for a race, but few enough that a rush for 500 seats ends quickly. */
+    private static final int MAX_BUYERS_PER_SEAT = 32;
+
+    /** Assigns the same number of buyers to each seat, and about the same number of seats to each buyer. */
+    static List<ContestedSeat> of(List<Seat> seats, int buyers) {
+        int buyersPerSeat = Math.min(MAX_BUYERS_PER_SEAT, buyers);
+        List<ContestedSeat> all = new ArrayList<>();
+        for (int i = 0; i < seats.size(); i++) {
+            int first = i * buyersPerSeat;
+            all.add(new ContestedSeat(
+                    seats.get(i),
+                    IntStream.range(first, first + buyersPerSeat)
+                            .mapToObj(buyer -> "buyer " + (buyer % buyers + 1))
+                            .toList()));
+        }
+        return all;
+    }
+}
