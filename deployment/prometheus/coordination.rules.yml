@@ -193,7 +193,7 @@ groups:
           runbook: docs/operating.md#coordinationoperationunknown
 
       - alert: CoordinationTablesUnreadable
-        # These gauges are NaN while the database does not answer. NaN is the only value that is not equal to itself.
+        # These gauges are NaN while the database does not respond. NaN is the only value that is not equal to itself.
         expr: |
           count by (job, instance) (coordination_operation_durable_open != coordination_operation_durable_open)
             or count by (job, instance) (coordination_messages_backlog != coordination_messages_backlog)

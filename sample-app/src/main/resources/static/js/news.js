@@ -27,7 +27,7 @@ const row = ({ seat, change, instance }) =>
     { 'data-change': change },
     element('span', {}, seat),
     element('span', { class: 'change' }, CHANGE_LABELS[change]),
-    element('span', { class: 'origin' }, `at ${instance}`),
+    element('span', { class: 'origin' }, `on ${instance}`),
   );
 
 function mark(node, { latest }) {

@@ -50,8 +50,8 @@ public class BoxOffice {
         String box = BOXES.stream()
                 .filter(each -> isFree(FIRST_PORT + BOXES.indexOf(each)))
                 .findFirst()
-                .orElseThrow(
-                        () -> new IllegalStateException("The ports 8080 to 8082 are in use. Stop one of the instances."));
+                .orElseThrow(() ->
+                        new IllegalStateException("The ports 8080 to 8082 are in use. Stop one of the instances."));
         start(box, List.of("one-instance", "copy"), args);
     }
 

@@ -13,7 +13,9 @@ final class InstanceThreadGroup extends ThreadGroup {
 
     /** The name of the current thread's instance, or a dash if it has none. */
     static String current() {
-        return Thread.currentThread().getThreadGroup() instanceof InstanceThreadGroup instance ? instance.getName() : "-";
+        return Thread.currentThread().getThreadGroup() instanceof InstanceThreadGroup instance
+                ? instance.getName()
+                : "-";
     }
 
     /** Runs the task on a new thread of this group, and returns its result. */

@@ -1,7 +1,7 @@
 package io.coordination.sample.crash;
 
-import io.coordination.sample.instance.InstancesClient;
 import io.coordination.sample.instance.Instances;
+import io.coordination.sample.instance.InstancesClient;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.Size;
@@ -70,8 +70,7 @@ class CrashController {
                     .contentType(MediaType.APPLICATION_PROBLEM_JSON)
                     .body(refusal.body());
         } catch (CompletionException noResponse) {
-            String detail =
-                    otherInstance() + " did not respond. If it charged your card, another instance refunds it.";
+            String detail = otherInstance() + " did not respond. If it charged your card, another instance refunds it.";
             return ResponseEntity.of(ProblemDetail.forStatusAndDetail(HttpStatus.BAD_GATEWAY, detail))
                     .location(timeline)
                     .build();

@@ -1,7 +1,7 @@
 package io.coordination.sample.crash;
 
-import io.coordination.sample.instance.InstancesClient;
 import io.coordination.sample.instance.Instances;
+import io.coordination.sample.instance.InstancesClient;
 import jakarta.servlet.http.HttpServletRequest;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -17,7 +17,7 @@ import org.springframework.web.cors.CorsUtils;
 import org.springframework.web.server.ResponseStatusException;
 import tools.jackson.databind.JsonNode;
 
-/** Halts this JVM, and decides whether a request may ask for that. */
+/** Halts this JVM, and decides whether a request may trigger that. */
 @Component
 public class CrashSwitch {
 

@@ -32,7 +32,8 @@ class HoldController {
                 .filter(candidate -> candidate.status() == SeatStatus.FREE)
                 .findFirst()
                 .orElseThrow(() -> new ResponseStatusException(
-                        HttpStatus.CONFLICT, "No seat is free this evening. Restart the application to reset the seats."));
+                        HttpStatus.CONFLICT,
+                        "No seat is free this evening. Restart the application to reset the seats."));
         return demo.hold(seat.id(), Duration.ofSeconds(seconds));
     }
 }

@@ -21,7 +21,8 @@ public class InstancesClient implements DisposableBean {
 
     private final Instances instances;
     private final JsonMapper json;
-    private final ExecutorService threads = Executors.newFixedThreadPool(2, new CustomizableThreadFactory("instances-client-"));
+    private final ExecutorService threads =
+            Executors.newFixedThreadPool(2, new CustomizableThreadFactory("instances-client-"));
     private final HttpClient client = HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
             .executor(threads)

@@ -33,7 +33,11 @@ class NewsPublisher {
         try {
             messages.publish("seats", news, NO_WAIT);
         } catch (MessageRefusedException e) {
-            LOG.warn("The change of seat {} to {} could not be published. {}", news.seat(), news.change(), e.getMessage());
+            LOG.warn(
+                    "The change of seat {} to {} could not be published. {}",
+                    news.seat(),
+                    news.change(),
+                    e.getMessage());
         }
     }
 }

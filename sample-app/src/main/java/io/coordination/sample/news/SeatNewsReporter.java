@@ -15,7 +15,8 @@ public class SeatNewsReporter {
     private final Instances instances;
     private final ApplicationEventPublisher events;
 
-    SeatNewsReporter(JdbcClient jdbc, DistributedLockManager locks, Instances instances, ApplicationEventPublisher events) {
+    SeatNewsReporter(
+            JdbcClient jdbc, DistributedLockManager locks, Instances instances, ApplicationEventPublisher events) {
         this.jdbc = jdbc;
         this.locks = locks;
         this.instances = instances;

@@ -18,8 +18,10 @@ class PaymentProvider implements DisposableBean {
     /** Longer than the timeout of a purchase. */
     private static final Duration SLOW_PAYMENT_DELAY = Duration.ofSeconds(8);
 
-    private final ExecutorService threads = Executors.newFixedThreadPool(2, new CustomizableThreadFactory("payment-provider-"));
-    private final Executor delayed = CompletableFuture.delayedExecutor(SLOW_PAYMENT_DELAY.toMillis(), TimeUnit.MILLISECONDS, threads);
+    private final ExecutorService threads =
+            Executors.newFixedThreadPool(2, new CustomizableThreadFactory("payment-provider-"));
+    private final Executor delayed =
+            CompletableFuture.delayedExecutor(SLOW_PAYMENT_DELAY.toMillis(), TimeUnit.MILLISECONDS, threads);
 
     /** Completes when the card is charged, and fails if it is declined. Ignores cancellation. */
     CompletableFuture<Void> charge(Fault fault) {

@@ -44,7 +44,8 @@ class Rush {
     }
 
     private List<String> readyInstances() {
-        var ready = client.getFromAll("/actuator/health/readiness", JsonNode.class).join();
+        var ready =
+                client.getFromAll("/actuator/health/readiness", JsonNode.class).join();
         if (ready.isEmpty()) {
             throw new ResponseStatusException(
                     HttpStatus.SERVICE_UNAVAILABLE, "No instance of the box office is ready. Try again in a moment.");

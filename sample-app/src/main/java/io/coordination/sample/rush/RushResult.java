@@ -52,7 +52,8 @@ record RushResult(
                 .map(Attempt::buyer)
                 .distinct()
                 .count();
-        List<Duration> sorted = attempts.stream().map(Attempt::duration).sorted().toList();
+        List<Duration> sorted =
+                attempts.stream().map(Attempt::duration).sorted().toList();
         return new RushResult(
                 kind,
                 show.id(),

@@ -38,11 +38,13 @@ public record Program(String name, List<String> executableNames) {
 
     private Stream<Path> onPath() {
         List<String> folders = List.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator));
-        return executableNames.stream().flatMap(executable -> folders.stream().map(folder -> Path.of(folder, executable)));
+        return executableNames.stream()
+                .flatMap(executable -> folders.stream().map(folder -> Path.of(folder, executable)));
     }
 
     private String missingMessage() {
-        return configuredPath().map(path -> "The path " + path + ", which is configured for " + name + ", is not an executable.")
+        return configuredPath()
+                .map(path -> "The path " + path + ", which is configured for " + name + ", is not an executable.")
                 .orElseGet(() -> "None of " + executableNames + " is on the PATH. Install " + name
                         + ", or set its path with -D" + name + "=... or the environment variable " + variable() + ".");
     }

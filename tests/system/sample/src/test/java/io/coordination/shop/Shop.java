@@ -44,11 +44,11 @@ public class Shop {
                     "refunded " + order + " under " + context.lease().resource().name());
         }
 
-        private static void callBank(String what) {
+        private static void callBank(String action) {
             if (BANK_IS_DOWN.get()) {
                 throw new IllegalStateException("The bank is down");
             }
-            DONE.add(what);
+            DONE.add(action);
         }
     }
 

@@ -172,16 +172,18 @@ class EveningTests {
         }
         for (String box : Boxes.ALL) {
             RestClient client = RestClient.create(boxes.address(box).toString());
-            Awaitility.await(box + " receives the news").atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
-                JsonNode news = client.get().uri("/api/news").retrieve().body(JsonNode.class);
-                assertThat(news).isNotNull();
-                for (long seat : last) {
-                    assertThat(news.valueStream()
-                                    .filter(line -> line.path("seatId").asLong() == seat)
-                                    .map(line -> line.path("change").asString()))
-                            .containsExactly("RESERVED", "SOLD");
-                }
-            });
+            Awaitility.await(box + " receives the news")
+                    .atMost(Duration.ofMinutes(1))
+                    .untilAsserted(() -> {
+                        JsonNode news = client.get().uri("/api/news").retrieve().body(JsonNode.class);
+                        assertThat(news).isNotNull();
+                        for (long seat : last) {
+                            assertThat(news.valueStream()
+                                            .filter(line -> line.path("seatId").asLong() == seat)
+                                            .map(line -> line.path("change").asString()))
+                                    .containsExactly("RESERVED", "SOLD");
+                        }
+                    });
         }
     }
 

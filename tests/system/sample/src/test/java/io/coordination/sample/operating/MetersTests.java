@@ -61,7 +61,8 @@ class MetersTests {
                         + shop.getBean(PrometheusMeterRegistry.class).scrape()
                         + secondShop.getBean(PrometheusMeterRegistry.class).scrape());
                 assertThat(queries)
-                        .allSatisfy(query -> assertThat(scrape.missingFor(query)).isEmpty());
+                        .allSatisfy(
+                                query -> assertThat(scrape.missingFor(query)).isEmpty());
             });
         }
     }

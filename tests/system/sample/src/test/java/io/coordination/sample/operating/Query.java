@@ -27,7 +27,8 @@ record Query(String text, List<Selector> selectors, Set<String> labels) {
         GROUPS.matcher(text)
                 .results()
                 .forEach(found -> labels.addAll(List.of(found.group(1).split(", *"))));
-        texts.forEach(template -> TEMPLATE_LABEL.matcher(template).results().forEach(found -> labels.add(found.group(1))));
+        texts.forEach(
+                template -> TEMPLATE_LABEL.matcher(template).results().forEach(found -> labels.add(found.group(1))));
         return new Query(text, selectors, labels);
     }
 

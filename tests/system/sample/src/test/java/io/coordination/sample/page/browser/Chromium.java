@@ -50,7 +50,8 @@ final class Chromium implements AutoCloseable {
             Path profile = Files.createTempDirectory("chromium");
             var driver = new ChromeDriver(service, options(profile).setBinary(browser));
             driver.executeCdpCommand(
-                    "Page.addScriptToEvaluateOnNewDocument", Map.of("source", "{" + EXTEND_TIMEOUTS + DELAY_RESPONSES + "}"));
+                    "Page.addScriptToEvaluateOnNewDocument",
+                    Map.of("source", "{" + EXTEND_TIMEOUTS + DELAY_RESPONSES + "}"));
             return new Chromium(profile, driver);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

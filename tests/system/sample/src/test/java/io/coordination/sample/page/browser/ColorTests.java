@@ -30,7 +30,7 @@ class ColorTests {
     @ParameterizedTest
     @ValueSource(strings = {"light", "dark"})
     void allTextHasEnoughContrast(String scheme, Page page) {
-        page.colours(scheme);
+        page.colorScheme(scheme);
         try (var busy = new BusyPage(new BoxOfficeApi(http), locks, operations)) {
             busy.awaitOn(page);
             page.click("#details");
@@ -58,11 +58,11 @@ class ColorTests {
 
     @Test
     void followsPreferredColorScheme(Page page) {
-        page.colours("light");
+        page.colorScheme("light");
         assertThat(luminance(page, "backgroundColor")).isGreaterThan(0.7);
         assertThat(luminance(page, "color")).isLessThan(0.1);
 
-        page.colours("dark");
+        page.colorScheme("dark");
         assertThat(luminance(page, "backgroundColor")).isLessThan(0.1);
         assertThat(luminance(page, "color")).isGreaterThan(0.7);
     }

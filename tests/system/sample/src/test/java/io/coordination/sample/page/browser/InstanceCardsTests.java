@@ -39,7 +39,8 @@ class InstanceCardsTests {
 
         page.soon().untilAsserted(() -> {
             String process = boxB.path("process").asString();
-            assertThat(page.text("#instances :nth-child(2) .incarnation")).isEqualTo("incarnation " + process.substring("box-b/".length()));
+            assertThat(page.text("#instances :nth-child(2) .incarnation"))
+                    .isEqualTo("incarnation " + process.substring("box-b/".length()));
             assertThat(page.text("#instances :nth-child(2) .links"))
                     .matches("to box-a [\\d.]+ m?s · to box-c [\\d.]+ m?s");
             assertThat(page.find("#instances .problems").isDisplayed()).isFalse();
@@ -55,11 +56,15 @@ class InstanceCardsTests {
             });
 
             assertThat(page.text("body")).doesNotContainPattern("incarnation|term \\d|box-[abc]/\\d");
+            assertThat(page.lock("leader expiry")).isEmpty();
         }
 
         page.click("#details");
 
-        page.soon().untilAsserted(() -> assertThat(page.text("#instances")).containsPattern("incarnation \\d+").containsPattern("term \\d+ of expiry: \\w+"));
+        page.soon()
+                .untilAsserted(() -> assertThat(page.text("#instances"))
+                        .containsPattern("incarnation \\d+")
+                        .containsPattern("term \\d+ of expiry: \\w+"));
     }
 
     @Test
@@ -109,7 +114,8 @@ class InstanceCardsTests {
 
     @Test
     void fallsBackToReadinessWithoutPeerData(Page page) {
-        modifyResponses(page, "all.forEach(({ report }) => delete report.peers); all[2].report = null; all[2].ready = false;");
+        modifyResponses(
+                page, "all.forEach(({ report }) => delete report.peers); all[2].report = null; all[2].ready = false;");
 
         page.soon().untilAsserted(() -> {
             assertThat(states(page)).containsExactly("box-a up, serves this page", "box-b up", "box-c gone");

@@ -35,7 +35,7 @@ class KeyboardTests {
     @ParameterizedTest
     @ValueSource(strings = {"light", "dark"})
     void tabReachesAllControlsWithVisibleFocus(String scheme, Page page) {
-        page.colours(scheme);
+        page.colorScheme(scheme);
 
         assertThat(stops(page)).isEqualTo(expectedStops());
         // Every control is a tab stop. The seats share one stop, and arrow keys move between them

@@ -27,8 +27,8 @@ class NewsPanelTests {
         page.soon().untilAsserted(() -> {
             assertThat(page.text("#news-title")).isEqualTo("Latest news on box-a");
             assertThat(lines(page))
-                    .containsSubsequence("F1 reserved at box-b", "F1 free again at box-b, latest")
-                    .containsSubsequence("F2 reserved at box-c", "F2 sold at box-c, latest")
+                    .containsSubsequence("F1 reserved on box-b", "F1 free again on box-b, latest")
+                    .containsSubsequence("F2 reserved on box-c", "F2 sold on box-c, latest")
                     .hasSizeLessThanOrEqualTo(8);
         });
     }
@@ -36,13 +36,13 @@ class NewsPanelTests {
     @Test
     void existingLinesAreNotRedrawn(Page page) {
         buy("box-b", 62, "NONE");
-        page.soon().untilAsserted(() -> assertThat(lines(page)).last().isEqualTo("F3 sold at box-b, latest"));
+        page.soon().untilAsserted(() -> assertThat(lines(page)).last().isEqualTo("F3 sold on box-b, latest"));
         page.script("document.querySelector('#news li:last-child').dataset.seen = 'yes'");
 
         buy("box-c", 63, "NONE");
 
         // A screen reader would announce a redrawn line again
-        page.soon().untilAsserted(() -> assertThat(lines(page)).last().isEqualTo("F4 sold at box-c, latest"));
+        page.soon().untilAsserted(() -> assertThat(lines(page)).last().isEqualTo("F4 sold on box-c, latest"));
         assertThat(page.text("#news [data-seen]")).startsWith("F3");
     }
 

@@ -34,7 +34,7 @@ final class Page {
         driver.get("about:blank");
         page.complaints().sinceLastAsked();
         page.size(1280, 900);
-        page.colours("light");
+        page.colorScheme("light");
         driver.get(address);
         page.soon()
                 .untilAsserted(
@@ -133,7 +133,7 @@ final class Page {
     }
 
     /** Sets the color scheme, "light" or "dark". Also disables transitions, so that tests see the final colors. */
-    void colours(String scheme) {
+    void colorScheme(String scheme) {
         driver.executeCdpCommand(
                 "Emulation.setEmulatedMedia",
                 Map.of(

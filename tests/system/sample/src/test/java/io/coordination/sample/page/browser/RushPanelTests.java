@@ -46,8 +46,8 @@ class RushPanelTests {
         assertThat(page.text("#with-lock .verdict p")).contains("24 tickets for 24 seats: none oversold.");
         assertThat(page.count("#with-lock .house .seat[data-status=SOLD]")).isEqualTo(24);
         page.soon()
-                .untilAsserted(
-                        () -> assertThat(page.facts("#meters")).containsEntry("acquisitions", count(api.acquisitions())));
+                .untilAsserted(() ->
+                        assertThat(page.facts("#meters")).containsEntry("acquisitions", count(api.acquisitions())));
     }
 
     @Test

@@ -24,7 +24,7 @@ class Screenshot {
     @Test
     void captureBusyPage(Page page) throws IOException {
         page.size(Integer.getInteger("screenshot.width", 1280), 900);
-        page.colours(System.getProperty("screenshot.colors", "light"));
+        page.colorScheme(System.getProperty("screenshot.colors", "light"));
         var api = new BoxOfficeApi(http);
         api.post("/api/rush?locked=false");
         api.post("/api/rush?locked=true");
