@@ -160,7 +160,7 @@ final class DurableInstances implements AfterEachCallback, AutoCloseable {
                 long now = time.nanos();
                 boolean isLook = StackWalker.getInstance()
                         .walk(frames ->
-                                frames.anyMatch(frame -> frame.getMethodName().equals("look")));
+                                frames.anyMatch(frame -> frame.getMethodName().equals("heartbeat")));
                 return timer.at(
                         isLook ? Math.min(nanos, now + Duration.ofMillis(40).toNanos()) : nanos, task);
             }

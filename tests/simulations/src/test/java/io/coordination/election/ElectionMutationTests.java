@@ -44,7 +44,7 @@ class ElectionMutationTests {
                         new Mutation(
                                 "reports of an earlier leader are accepted",
                                 ".* shows a leader of term .* after term .*",
-                                Mutant.of(GroupView.class, "its < term || its == term &&", "its == term &&")),
+                                Mutant.of(GroupView.class, "leaderTerm < term || leaderTerm == term &&", "leaderTerm == term &&")),
                         Weakness.NONE),
                 Arguments.of(
                         new Mutation(

@@ -63,7 +63,7 @@ final class JournalMutations {
                 new Mutation(
                         "a nested step begins without reading the root",
                         LOST + "|" + OUT_OF_ORDER,
-                        Mutant.of(RunningAttempt.class, "the other's write. readRoot();", "")),
+                        Mutant.of(RunningAttempt.class, "if (!intent.isRoot()) { //", "if (false) { //")),
                 new Mutation(
                         "a success keeps the steps that have failed",
                         "a success keeps a step that has failed",
