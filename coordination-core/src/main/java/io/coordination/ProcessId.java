@@ -21,7 +21,7 @@ public record ProcessId(String nodeId, long incarnation) implements Comparable<P
         Objects.requireNonNull(nodeId, "nodeId");
         if (nodeId.isBlank()
                 || nodeId.length() > LONGEST_NODE_ID
-                || !isPlain(nodeId)
+                || !isPrintableAscii(nodeId)
                         && (nodeId.chars().anyMatch(Character::isISOControl)
                                 || !StandardCharsets.UTF_8.newEncoder().canEncode(nodeId))) {
             throw new IllegalArgumentException(
@@ -33,7 +33,7 @@ public record ProcessId(String nodeId, long incarnation) implements Comparable<P
     }
 
     /** Fast path: most node ids are printable ASCII, and ids are parsed with every message. */
-    private static boolean isPlain(String text) {
+    private static boolean isPrintableAscii(String text) {
         for (int i = 0; i < text.length(); i++) {
             if (text.charAt(i) < ' ' || text.charAt(i) > '~') {
                 return false;

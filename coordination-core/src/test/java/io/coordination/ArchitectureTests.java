@@ -306,7 +306,7 @@ class ArchitectureTests {
             """;
 
     @ArchTest
-    static final ArchRule needsOnlyTheJdkSlf4jAndJspecify = classes()
+    static final ArchRule dependsOnlyOnJdkSlf4jAndJspecify = classes()
             .should()
             .onlyDependOnClassesThat()
             .resideInAnyPackage(
@@ -315,7 +315,7 @@ class ArchitectureTests {
 
     /** Protocols have time, threads and randomness injected, so that a simulator can run them. */
     @ArchTest
-    static final ArchRule onlyRuntimeOwnsTimeThreadsAndChance = noClasses()
+    static final ArchRule onlyRuntimeUsesClocksThreadsAndRandomness = noClasses()
             .that()
             .resideOutsideOfPackage("io.coordination.runtime..")
             .should()
@@ -323,9 +323,9 @@ class ArchitectureTests {
             .orShould()
             .accessTargetWhere(describe("uses a thread", ArchitectureTests::usesThread))
             .orShould()
-            .accessTargetWhere(describe("uses randomness", ArchitectureTests::leavesToChance))
+            .accessTargetWhere(describe("uses randomness", ArchitectureTests::usesRandomness))
             .orShould()
-            .dependOnClassesThat(describe("provide threads or randomness", ArchitectureTests::bringsThreadsOrChance))
+            .dependOnClassesThat(describe("provide threads or randomness", ArchitectureTests::providesThreadsOrRandomness))
             .allowEmptyShould(true);
 
     @ArchTest
@@ -333,7 +333,7 @@ class ArchitectureTests {
             slices().matching("io.coordination.(*)..").should().beFreeOfCycles().allowEmptyShould(true);
 
     @ArchTest
-    static final ArchRule nothingIsCalledUtil = noClasses()
+    static final ArchRule noClassIsNamedUtil = noClasses()
             .should()
             .haveNameMatching(".*Utils?(\\$.*)?")
             .orShould()
@@ -341,7 +341,7 @@ class ArchitectureTests {
             .allowEmptyShould(true);
 
     @ArchTest
-    static final ArchRule nothingIsCalledAbstract =
+    static final ArchRule noClassIsNamedAbstract =
             noClasses().should().haveSimpleNameStartingWith("Abstract").allowEmptyShould(true);
 
     @ArchTest
@@ -349,19 +349,19 @@ class ArchitectureTests {
             noMethods().should().haveModifier(JavaModifier.SYNCHRONIZED).allowEmptyShould(true);
 
     @ArchTest
-    static void publicMeansMeantToBePublic(JavaClasses classes) {
+    static void onlyListedTypesArePublic(JavaClasses classes) {
         SortedSet<String> actual = new TreeSet<>();
         for (JavaClass type : classes) {
             if (type.isTopLevelClass() && type.getModifiers().contains(JavaModifier.PUBLIC)) {
                 actual.add(type.getName());
             }
         }
-        SortedSet<String> meant = new TreeSet<>(PUBLIC_TYPES.lines().toList());
+        SortedSet<String> expected = new TreeSet<>(PUBLIC_TYPES.lines().toList());
         assertSoftly(softly -> {
-            softly.assertThat(difference(actual, meant))
+            softly.assertThat(difference(actual, expected))
                     .as("public types that are not listed")
                     .isEmpty();
-            softly.assertThat(difference(meant, actual))
+            softly.assertThat(difference(expected, actual))
                     .as("listed types that are not public")
                     .isEmpty();
         });
@@ -408,14 +408,14 @@ class ArchitectureTests {
     private static boolean usesThread(JavaAccess<?> access) {
         JavaClass owner = access.getTargetOwner();
         String name = access.getName();
-        boolean hidden = name.equals("orTimeout")
+        boolean usesDefaultExecutor = name.equals("orTimeout")
                 || name.equals("completeOnTimeout")
                 || name.equals("delayedExecutor")
                 || name.endsWith("Async") && !hasParameter(access, Executor.class);
-        return owner.isAssignableTo(Thread.class) || owner.isAssignableTo(CompletableFuture.class) && hidden;
+        return owner.isAssignableTo(Thread.class) || owner.isAssignableTo(CompletableFuture.class) && usesDefaultExecutor;
     }
 
-    private static boolean leavesToChance(JavaAccess<?> access) {
+    private static boolean usesRandomness(JavaAccess<?> access) {
         JavaClass owner = access.getTargetOwner();
         String name = access.getName();
         return (owner.isEquivalentTo(Math.class) || owner.isEquivalentTo(StrictMath.class)) && name.equals("random")
@@ -428,7 +428,7 @@ class ArchitectureTests {
     }
 
     /** The {@link RandomGenerator} interface is allowed, because randomness is injected through it. */
-    private static boolean bringsThreadsOrChance(JavaClass type) {
+    private static boolean providesThreadsOrRandomness(JavaClass type) {
         return type.isAssignableTo(RandomGenerator.class) && !type.isEquivalentTo(RandomGenerator.class)
                 || type.isEquivalentTo(RandomGeneratorFactory.class)
                 || type.isEquivalentTo(Executors.class)
@@ -451,9 +451,9 @@ class ArchitectureTests {
         }
     }
 
-    private static SortedSet<String> difference(Collection<String> some, Collection<String> others) {
-        SortedSet<String> difference = new TreeSet<>(some);
-        difference.removeAll(others);
+    private static SortedSet<String> difference(Collection<String> names, Collection<String> excluded) {
+        SortedSet<String> difference = new TreeSet<>(names);
+        difference.removeAll(excluded);
         return difference;
     }
 

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class ProcessIdTests {
 
     @Test
-    void processesAreOrderedByNameAndThenByIncarnation() {
+    void processIdsAreOrderedByNodeIdThenIncarnation() {
         ProcessId first = new ProcessId("a", 9);
         ProcessId second = new ProcessId("b", 0);
         ProcessId third = new ProcessId("b", 1);
@@ -18,7 +18,7 @@ class ProcessIdTests {
     }
 
     @Test
-    void badNodeIdsAreRefusedWithWhatToDo() {
+    void invalidNodeIdsAreRejectedWithAHint() {
         for (String bad : List.of("", "  ", "x".repeat(129), "line\nbreak", "half \uD83D")) {
             assertThatIllegalArgumentException()
                     .isThrownBy(() -> new ProcessId(bad, 0))

@@ -32,7 +32,7 @@ import org.springframework.scheduling.TaskScheduler;
             "io.coordination.redis",
             "io.coordination.stomp"
         },
-        importOptions = ArchitectureTests.MainOfThisModule.class)
+        importOptions = ArchitectureTests.OnlyStarterMainClasses.class)
 class ArchitectureTests {
 
     /** All public types of the starter, one per line, so that no type becomes public by accident. */
@@ -216,7 +216,7 @@ class ArchitectureTests {
             io.coordination.stomp.StompTransport
             """;
 
-    static final class MainOfThisModule implements ImportOption {
+    static final class OnlyStarterMainClasses implements ImportOption {
 
         @Override
         public boolean includes(com.tngtech.archunit.core.importer.Location location) {
@@ -225,7 +225,7 @@ class ArchitectureTests {
     }
 
     @ArchTest
-    static final ArchRule autoConfigurationsAreFinalAndLetNobodyCallTheirBeans = classes()
+    static final ArchRule autoConfigurationsArePublicAndFinal = classes()
             .that()
             .areAnnotatedWith(AutoConfiguration.class)
             .should()
@@ -234,7 +234,7 @@ class ArchitectureTests {
             .haveModifier(JavaModifier.FINAL);
 
     @ArchTest
-    static void applicationsAreGivenEveryAutoConfiguration(JavaClasses classes) {
+    static void everyAutoConfigurationIsRegistered(JavaClasses classes) {
         assertThat(ImportCandidates.load(AutoConfiguration.class, null))
                 .containsAll(classes.stream()
                         .filter(type -> type.isAnnotatedWith(AutoConfiguration.class))
@@ -247,7 +247,7 @@ class ArchitectureTests {
             methods().that().areAnnotatedWith(Bean.class).should().bePackagePrivate();
 
     @ArchTest
-    static final ArchRule postProcessorsAreMadeByStaticMethods = methods()
+    static final ArchRule postProcessorBeanMethodsAreStatic = methods()
             .that()
             .areAnnotatedWith(Bean.class)
             .and()
@@ -258,7 +258,7 @@ class ArchitectureTests {
 
     /** Beans of these types make Spring Boot's own beans back off, so the application would lose its executors. */
     @ArchTest
-    static final ArchRule noBeanTakesThePlaceOfAnExecutorOfTheApplication = methods()
+    static final ArchRule noBeanReplacesApplicationExecutors = methods()
             .that()
             .areAnnotatedWith(Bean.class)
             .should()
@@ -267,7 +267,7 @@ class ArchitectureTests {
                     type -> type.isAssignableTo(Executor.class) || type.isAssignableTo(TaskScheduler.class)));
 
     @ArchTest
-    static final ArchRule nothingIsScannedFor = noClasses().should().beAnnotatedWith(ComponentScan.class);
+    static final ArchRule componentScanIsNotUsed = noClasses().should().beAnnotatedWith(ComponentScan.class);
 
     /** A voter uses its own sockets and must not require a web server. */
     @ArchTest
@@ -283,11 +283,11 @@ class ArchitectureTests {
             slices().matching("io.coordination.(**)").should().beFreeOfCycles();
 
     @ArchTest
-    static final ArchRule nothingIsCalledUtilOrAbstract =
+    static final ArchRule noClassIsNamedUtilOrAbstract =
             noClasses().should().haveNameMatching(".*Utils?(\\$.*)?").orShould().haveSimpleNameStartingWith("Abstract");
 
     @ArchTest
-    static void publicMeansMeantToBePublic(JavaClasses classes) {
+    static void onlyListedTypesArePublic(JavaClasses classes) {
         TreeSet<String> found = new TreeSet<>();
         for (JavaClass type : classes) {
             // Kotlin compiles internal classes to public ones

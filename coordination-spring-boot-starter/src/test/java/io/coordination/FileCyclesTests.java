@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /** Verifies that dependency cycles exist only between files that share a single responsibility. */
 class FileCyclesTests {
 
-    private static final List<String> ONE_JOB = List.of(
+    private static final List<String> ALLOWED_CYCLES = List.of(
             // A type and its builder
             "AtomicOperationExecutor OperationExecutorBuilder TurnExecutor",
             "ConnectionsBuilder PublishedConnections",
@@ -34,36 +34,36 @@ class FileCyclesTests {
             // A sealed type and its implementations
             "Dialect H2Dialect MySqlDialect OtherDialect PostgresDialect",
             // The state of one operation, claim or handle
-            "Caller Run Step Turn Undoing Wait",
-            "CallView OperationCall UnseenWaits",
+            "Caller OperationRun RollbackStack Step Turn Wait",
+            "CallView OperationCall UntrackedWaitDetector",
             "Claim Replies",
             "LeaseHandle ThreadFrames");
 
-    private final Map<JavaClass, Set<JavaClass>> uses = new HashMap<>();
+    private final Map<JavaClass, Set<JavaClass>> dependencies = new HashMap<>();
 
     @Test
-    void thereAreNoOtherCycles() {
+    void onlyAllowedCyclesExist() {
         for (JavaClass type : ProductClasses.ALL) {
             for (Dependency dependency : type.getDirectDependenciesFromSelf()) {
-                uses.computeIfAbsent(file(type), first -> new HashSet<>())
+                dependencies.computeIfAbsent(file(type), first -> new HashSet<>())
                         .add(file(dependency.getTargetClass().getBaseComponentType()));
             }
         }
-        Map<JavaClass, Set<JavaClass>> reached = new HashMap<>();
-        uses.keySet().forEach(file -> reached.put(file, reach(file, new HashSet<>())));
+        Map<JavaClass, Set<JavaClass>> reachable = new HashMap<>();
+        dependencies.keySet().forEach(file -> reachable.put(file, collectReachable(file, new HashSet<>())));
         Set<String> cycles = new TreeSet<>();
-        reached.forEach((file, others) -> cycles.add(others.stream()
-                .filter(other -> reached.getOrDefault(other, Set.of()).contains(file))
+        reachable.forEach((file, others) -> cycles.add(others.stream()
+                .filter(other -> reachable.getOrDefault(other, Set.of()).contains(file))
                 .map(JavaClass::getSimpleName)
                 .sorted()
                 .collect(Collectors.joining(" "))));
 
-        assertThat(cycles).filteredOn(files -> files.contains(" ")).containsExactlyInAnyOrderElementsOf(ONE_JOB);
+        assertThat(cycles).filteredOn(files -> files.contains(" ")).containsExactlyInAnyOrderElementsOf(ALLOWED_CYCLES);
     }
 
-    private Set<JavaClass> reach(JavaClass from, Set<JavaClass> seen) {
+    private Set<JavaClass> collectReachable(JavaClass from, Set<JavaClass> seen) {
         if (seen.add(from)) {
-            uses.getOrDefault(from, Set.of()).forEach(next -> reach(next, seen));
+            dependencies.getOrDefault(from, Set.of()).forEach(next -> collectReachable(next, seen));
         }
         return seen;
     }

@@ -23,10 +23,10 @@ class PackageDrawingTests {
     private static final String ROOT = "io.coordination.";
 
     /** Packages that every other package may use, and that the diagram therefore omits. */
-    private static final Set<String> EVERYWHERE = Set.of("time", "runtime");
+    private static final Set<String> SHARED_PACKAGES = Set.of("time", "runtime");
 
     @Test
-    void isWhatTheCodeDoes() throws IOException {
+    void diagramMatchesPackageDependencies() throws IOException {
         SortedMap<String, SortedSet<String>> drawn = new TreeMap<>();
         for (MatchResult arrow : ARROW.matcher(Files.readString(Path.of("..", "CONTRIBUTING.md")))
                 .results()
@@ -34,27 +34,27 @@ class PackageDrawingTests {
             drawn.put(arrow.group(1), new TreeSet<>(Set.of(arrow.group(2).split(" & "))));
         }
 
-        assertThat(drawn).isEqualTo(used());
+        assertThat(drawn).isEqualTo(actualDependencies());
     }
 
-    private static SortedMap<String, SortedSet<String>> used() {
-        SortedMap<String, SortedSet<String>> used = new TreeMap<>();
+    private static SortedMap<String, SortedSet<String>> actualDependencies() {
+        SortedMap<String, SortedSet<String>> actualDependencies = new TreeMap<>();
         for (JavaClass from : ProductClasses.ALL) {
             for (Dependency dependency : from.getDirectDependenciesFromSelf()) {
-                String user = part(from);
-                String target = part(dependency.getTargetClass());
+                String source = topLevelPackage(from);
+                String target = topLevelPackage(dependency.getTargetClass());
                 boolean isDrawn =
-                        !user.isEmpty() && !target.isEmpty() && !user.equals(target) && !EVERYWHERE.contains(target);
+                        !source.isEmpty() && !target.isEmpty() && !source.equals(target) && !SHARED_PACKAGES.contains(target);
                 if (isDrawn) {
-                    used.computeIfAbsent(user, none -> new TreeSet<>()).add(target);
+                    actualDependencies.computeIfAbsent(source, key -> new TreeSet<>()).add(target);
                 }
             }
         }
-        return used;
+        return actualDependencies;
     }
 
     /** Returns the first package name below the root, or an empty string for the root package and external types. */
-    private static String part(JavaClass type) {
+    private static String topLevelPackage(JavaClass type) {
         String name = type.getPackageName() + ".";
         return name.startsWith(ROOT) && name.length() > ROOT.length()
                 ? name.substring(ROOT.length(), name.indexOf('.', ROOT.length()))

@@ -45,9 +45,9 @@ public final class Benchmarks {
     public static void main(String[] names) throws Exception {
         Selection selection = Selection.of(System.getenv());
         Map<String, Benchmark> all = all(selection);
-        List<String> wanted = names.length == 0 ? List.copyOf(all.keySet()) : List.of(names);
-        if (!all.keySet().containsAll(wanted)) {
-            System.err.println("Unknown benchmark in " + wanted + ". Available benchmarks: " + all.keySet());
+        List<String> requested = names.length == 0 ? List.copyOf(all.keySet()) : List.of(names);
+        if (!all.keySet().containsAll(requested)) {
+            System.err.println("Unknown benchmark in " + requested + ". Available benchmarks: " + all.keySet());
             System.exit(2);
         }
         // An incomplete page must not replace the published one
@@ -57,7 +57,7 @@ public final class Benchmarks {
                 && JobsSuite.isComplete(System.getenv());
         String folder = isComplete ? "benchmarks/results" : "benchmarks/target/results";
         Path results = Path.of(System.getProperty("results", folder));
-        for (String name : wanted) {
+        for (String name : requested) {
             Objects.requireNonNull(all.get(name)).run().writeTo(results.resolve(name + ".md"));
         }
     }

@@ -50,6 +50,6 @@ final class ReleaseSuite {
                 + File.pathSeparator
                 + RELEASE.resolve("coordination-spring-boot-starter.jar").toRealPath();
         Subject subject = new Subject(benchmark, method, label, method);
-        goals.atMost(label, 1.03, comparison.timesThatOf(jars, subject, new Setting(label, threads, Map.of())));
+        goals.atMost(label, 1.03, comparison.timeRatioTo(jars, subject, new Setting(label, threads, Map.of())));
     }
 }

@@ -17,7 +17,7 @@ final class Suites {
             lock("defaultLockRegistry", "`DefaultLockRegistry`"),
             lock("lease", "**lease**"));
 
-    private static final String WHAT_THE_OTHERS_LACK =
+    private static final String REENTRANT_LOCK_NOTE =
             "A `ReentrantLock` has no lease, token, holder, wait limit or observer." + " It is included as the best that the machine can achieve.";
 
     private Suites() {}
@@ -29,7 +29,7 @@ final class Suites {
                         "Acquiring and releasing an uncontended lock",
                         LOCKS,
                         List.of(named("One thread, one name", 1, 1), named("One thread, 1,024 names", 1, 1024)),
-                        List.of(WHAT_THE_OTHERS_LACK)),
+                        List.of(REENTRANT_LOCK_NOTE)),
                 new Suite(
                         "contended",
                         "Acquiring and releasing a contended lock",
@@ -42,7 +42,7 @@ final class Suites {
                                 named("8 threads, 1,024 names", 8, 1024),
                                 named("32 threads, 1,024 names", 32, 1024)),
                         List.of(
-                                WHAT_THE_OTHERS_LACK,
+                                REENTRANT_LOCK_NOTE,
                                 "Times cover all threads together: the duration of the run divided by" + " its total number of operations.",
                                 "Leases are granted in request order, as with a fair lock." + " An unfair lock, and the registry that is built from unfair locks," + " let the running thread reacquire the lock before a waiter wakes up." + " This causes fewer context switches, but a waiter can be delayed" + " indefinitely.",
                                 "In every subject except the lease, the 1,024 names share 256 locks.")),

@@ -30,10 +30,10 @@ final class AbandonedMessages {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.causal");
 
-    private static final String LOCK = "coordination-outbox";
-    private static final long PAUSE = Duration.ofSeconds(2).toNanos();
-    private static final long FORGETS = Duration.ofHours(1).toNanos();
-    private static final int PAGE = 64;
+    private static final String LOCK_NAME = "coordination-outbox";
+    private static final long SCAN_INTERVAL = Duration.ofSeconds(2).toNanos();
+    private static final long INBOX_CLEANUP_INTERVAL = Duration.ofHours(1).toNanos();
+    private static final int PAGE_SIZE = 64;
 
     private final DurableMessages messages;
     private final Outbox outbox;
@@ -41,14 +41,14 @@ final class AbandonedMessages {
     private final Set<Inbox> inboxes = ConcurrentHashMap.newKeySet();
 
     /** The lease on this process's own lock. */
-    private volatile @Nullable Lease own;
+    private volatile @Nullable Lease ownLease;
 
     /**
      * The oldest message of each process at the last scan. A process whose oldest message has changed is still running.
      */
-    private volatile Map<ProcessId, Long> before = Map.of();
+    private volatile Map<ProcessId, Long> previousOldest = Map.of();
 
-    private volatile long forgetAt = Long.MIN_VALUE;
+    private volatile long nextInboxCleanupAt = Long.MIN_VALUE;
 
     private volatile boolean isClosed;
 
@@ -64,7 +64,7 @@ final class AbandonedMessages {
     }
 
     void start() {
-        messages.workers.execute(this::look);
+        messages.workers.execute(this::scan);
     }
 
     /** Releases the lock, after which other processes may send this process's messages. */
@@ -74,26 +74,26 @@ final class AbandonedMessages {
     }
 
     private void release() {
-        Lease lease = own;
+        Lease lease = ownLease;
         if (lease != null) {
             lease.close();
         }
     }
 
-    private void look() {
+    private void scan() {
         try {
-            if (own == null || own.state() == LeaseState.LOST) {
-                own = take(messages.self);
+            if (ownLease == null || ownLease.state() == LeaseState.LOST) {
+                ownLease = tryLock(messages.self);
             }
             Map<ProcessId, Long> oldest = outbox.owners();
             for (Map.Entry<ProcessId, Long> each : oldest.entrySet()) {
-                boolean isStuck = each.getValue().equals(before.get(each.getKey()));
+                boolean isStuck = each.getValue().equals(previousOldest.get(each.getKey()));
                 if (isStuck && !each.getKey().equals(messages.self)) {
                     takeOver(each.getKey());
                 }
             }
-            before = oldest;
-            forget();
+            previousOldest = oldest;
+            cleanUpInboxes();
         } catch (InterruptedException interrupted) {
             InterruptibleThread.interruptAgain();
         } catch (LockNotAcquiredException unavailable) {
@@ -111,23 +111,23 @@ final class AbandonedMessages {
         if (isClosed) {
             release();
         } else {
-            messages.runAfter(own == null ? PAUSE / 10 : PAUSE, this::look);
+            messages.runAfter(ownLease == null ? SCAN_INTERVAL / 10 : SCAN_INTERVAL, this::scan);
         }
     }
 
     /** Removes from the inboxes all processes that have terminated and have no messages in the outbox. */
-    private void forget() throws InterruptedException {
+    private void cleanUpInboxes() throws InterruptedException {
         long now = messages.time.nanos();
-        if (now < forgetAt) {
+        if (now < nextInboxCleanupAt) {
             return;
         }
-        forgetAt = now + FORGETS;
+        nextInboxCleanupAt = now + INBOX_CLEANUP_INTERVAL;
         for (Inbox inbox : inboxes) {
-            Set<ProcessId> gone = new HashSet<>(inbox.senders());
-            gone.removeIf(sender -> Envelope.process(sender).equals(sender));
-            gone.removeAll(outbox.senders());
-            for (ProcessId sender : gone) {
-                Lease lease = take(Envelope.process(sender));
+            Set<ProcessId> departed = new HashSet<>(inbox.senders());
+            departed.removeIf(sender -> Envelope.process(sender).equals(sender));
+            departed.removeAll(outbox.senders());
+            for (ProcessId sender : departed) {
+                Lease lease = tryLock(Envelope.process(sender));
                 if (lease != null) {
                     inbox.forget(sender);
                     lease.close();
@@ -137,8 +137,8 @@ final class AbandonedMessages {
     }
 
     /** Tries to acquire the lock of a process. Returns null if the lock is held. */
-    private @Nullable Lease take(ProcessId process) throws InterruptedException {
-        Resource resource = Resource.of(LOCK, process.toString());
+    private @Nullable Lease tryLock(ProcessId process) throws InterruptedException {
+        Resource resource = Resource.of(LOCK_NAME, process.toString());
         LockOptions options = locks.optionsFor(resource)
                 .withWaitAtMost(Duration.ZERO)
                 .withMinimumHold(Duration.ZERO)
@@ -148,24 +148,24 @@ final class AbandonedMessages {
     }
 
     private void takeOver(ProcessId owner) throws InterruptedException {
-        Lease lease = take(owner);
+        Lease lease = tryLock(owner);
         if (lease == null) {
             return;
         }
         try (lease) {
-            List<Row> page = outbox.first(owner, PAGE);
+            List<Row> page = outbox.first(owner, PAGE_SIZE);
             log.info("{} has terminated and left messages in the outbox. This instance is sending them.", owner);
             while (!page.isEmpty() && !isClosed) {
                 // Sent messages now belong to this process, so they do not appear in the next page
                 CompletableFuture.allOf(page.stream().map(this::send).toArray(CompletableFuture[]::new))
                         .join();
-                page = outbox.first(owner, PAGE);
+                page = outbox.first(owner, PAGE_SIZE);
             }
         }
     }
 
     private CompletableFuture<MessageId> send(Row row) {
-        PendingMessage message = new PendingMessage(row.topic(), row.payload(), PublishOptions.defaults()).in(row);
+        PendingMessage message = new PendingMessage(row.topic(), row.payload(), PublishOptions.defaults()).withRow(row);
         messages.reserve(message);
         messages.add(message);
         return message.stage();

@@ -15,21 +15,21 @@ record Arrivals(
         Digests digests,
         Deliveries deliveries) {
 
-    void take(ProcessId from, Published message, boolean isJoined, long now) {
+    void receive(ProcessId from, Published message, boolean isJoined, long now) {
         ProcessId sender = message.id().sender();
         long number = message.id().number();
-        Long last = processes.lastOf(sender);
+        Long last = processes.lastMessageOfDeparted(sender);
         if (last != null && number <= last) {
             outlet.drop(DropReason.DUPLICATE);
             return;
         }
-        SenderLog log = processes.logOf(sender);
+        SenderLog log = processes.getOrCreateLog(sender);
         if (log == null) {
             outlet.drop(DropReason.TOO_MANY_PROCESSES);
         } else if (number <= log.delivered() || log.has(number)) {
             outlet.drop(DropReason.DUPLICATE);
             digests.sendSoon(now);
-        } else if (!isPossible(message)) {
+        } else if (!isPlausible(message)) {
             outlet.drop(DropReason.IMPOSSIBLE);
         } else if (number > log.delivered() + settings.window()) {
             postpone(log, number, DropReason.BEYOND_WINDOW, now);
@@ -43,14 +43,14 @@ record Arrivals(
     /** Drops a message, and requests it again later. */
     private void postpone(SenderLog log, long number, DropReason reason, long now) {
         outlet.drop(reason);
-        log.learn(number);
-        repair.look(log, false, now);
+        log.advanceKnown(number);
+        repair.checkForGaps(log, false, now);
     }
 
     private void add(ProcessId from, SenderLog log, Published message, boolean isJoined, long now) {
-        boolean wasAskedFor = log.asked > 0;
+        boolean wasRequested = log.requestAttempts > 0;
         log.add(message);
-        processes.hasNewMessage(now);
+        processes.onNewMessage(now);
         if (from.equals(log.sender) && !processes.reachesAll(log)) {
             transmissions.relay(message);
         }
@@ -58,27 +58,27 @@ record Arrivals(
         if (isJoined) {
             deliveries.advance(message.id().sender(), now);
         }
-        if (wasAskedFor) {
-            outlet.tell(observer -> observer.repaired(message.id()));
+        if (wasRequested) {
+            outlet.notifyObservers(observer -> observer.repaired(message.id()));
         }
         if (log.delivered() == before) {
-            heldBack(log, message, now);
+            reportHeldBack(log, message, now);
         }
         if (log.delivered() == before || log.next() != null) {
-            repair.look(log, false, now);
+            repair.checkForGaps(log, false, now);
         }
         if (log.bytes() > settings.unhandledBytes() && processes.isLinked(log.sender)) {
             log.trim(settings.unhandledBytes());
         }
     }
 
-    private void heldBack(SenderLog log, Published message, long now) {
+    private void reportHeldBack(SenderLog log, Published message, long now) {
         if (log.stuckSince == Alarm.NEVER) {
             log.stuckSince = now;
         }
         MessageId missing = deliveries.missing(log);
         if (missing != null) {
-            outlet.tell(observer -> observer.heldBack(message.id(), missing));
+            outlet.notifyObservers(observer -> observer.heldBack(message.id(), missing));
         }
     }
 
@@ -86,7 +86,7 @@ record Arrivals(
      * Returns whether the sender is another process, and the message depends only on messages that this process has
      * actually published.
      */
-    private boolean isPossible(Published message) {
+    private boolean isPlausible(Published message) {
         for (MessageId each : message.dependencies()) {
             if (each.sender().equals(processes.self) && each.number() > processes.own.known()) {
                 return false;

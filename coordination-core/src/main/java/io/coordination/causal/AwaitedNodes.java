@@ -17,10 +17,10 @@ final class AwaitedNodes {
     private static final String ANY_WORKER = "";
 
     /** Twice the maximum interval between the connection attempts of a worker without links. */
-    private static final long WORKERS_DIAL = 1_000_000_000;
+    private static final long WORKER_DIAL_TIMEOUT = 1_000_000_000;
 
     private final KnownProcesses processes;
-    private final long patience;
+    private final long timeout;
     private final Outlet outlet;
 
     /**
@@ -37,7 +37,7 @@ final class AwaitedNodes {
 
     AwaitedNodes(KnownProcesses processes, MessageSettings settings, Outlet outlet) {
         this.processes = processes;
-        this.patience = settings.patience().toNanos();
+        this.timeout = settings.patience().toNanos();
         this.outlet = outlet;
     }
 
@@ -46,8 +46,8 @@ final class AwaitedNodes {
     }
 
     void add(String node, long now) {
-        starting.putIfAbsent(node, now + patience);
-        outlet.wakeBy(now + patience);
+        starting.putIfAbsent(node, now + timeout);
+        outlet.wakeBy(now + timeout);
     }
 
     /**
@@ -55,42 +55,42 @@ final class AwaitedNodes {
      * connect.
      */
     void addWorkers(long now) {
-        starting.put(ANY_WORKER, now + WORKERS_DIAL);
-        outlet.wakeBy(now + WORKERS_DIAL);
+        starting.put(ANY_WORKER, now + WORKER_DIAL_TIMEOUT);
+        outlet.wakeBy(now + WORKER_DIAL_TIMEOUT);
     }
 
     /**
      * Called when a process has announced that it is leaving. It may have been the only process that retained messages
      * for the processes in its last digest.
      */
-    void left(ProcessId process, Digest last, long now) {
+    void onLeave(ProcessId process, Digest lastDigest, long now) {
         SenderLog log = processes.log(process);
         if (log != null) {
-            log.hasSaidGoodbye = true;
+            log.hasSentGoodbye = true;
         }
         starting.remove(process.nodeId());
         unreached.remove(process.nodeId());
-        for (Progress progress : last.progress()) {
+        for (Progress progress : lastDigest.progress()) {
             if (progress.isLinked() && isUnreached(progress.process())) {
-                unreached.putIfAbsent(progress.process().nodeId(), now + patience);
-                outlet.wakeBy(now + patience);
+                unreached.putIfAbsent(progress.process().nodeId(), now + timeout);
+                outlet.wakeBy(now + timeout);
             }
         }
     }
 
     private boolean isUnreached(ProcessId process) {
         SenderLog log = processes.log(process);
-        boolean hasLeft = log == null ? processes.lastOf(process) != null : log.hasSaidGoodbye;
+        boolean hasLeft = log == null ? processes.lastMessageOfDeparted(process) != null : log.hasSentGoodbye;
         return !hasLeft
                 && !process.equals(processes.self)
                 && processes.remotes.values().stream()
-                        .filter(RemoteProcess::counts)
+                        .filter(RemoteProcess::isTracked)
                         .noneMatch(remote ->
                                 remote.process.equals(process) || remote.linked && remote.isLinkedTo(process));
     }
 
     /** Called when a joined process has sent a digest. */
-    void heard(ProcessId process, Digest digest) {
+    void onDigest(ProcessId process, Digest digest) {
         starting.remove(process.nodeId());
         if (!unreached.isEmpty()) {
             unreached.remove(process.nodeId());

@@ -4,14 +4,14 @@ import io.coordination.ProcessId;
 import io.coordination.causal.MessageObserver.DropReason;
 import io.coordination.causal.MessageObserver.MemberLeft.Reason;
 import io.coordination.causal.SyncMessage.CutPart;
-import io.coordination.causal.SyncMessage.CutWanted;
+import io.coordination.causal.SyncMessage.CutRequest;
 import io.coordination.causal.SyncMessage.Digest;
 import io.coordination.causal.SyncMessage.Forgotten;
 import io.coordination.causal.SyncMessage.Phase;
 import io.coordination.causal.SyncMessage.Presence;
 import io.coordination.causal.SyncMessage.Progress;
 import io.coordination.causal.SyncMessage.Published;
-import io.coordination.causal.SyncMessage.Wanted;
+import io.coordination.causal.SyncMessage.ResendRequest;
 import io.coordination.channel.Body;
 import io.coordination.time.Alarm;
 import java.util.Collection;
@@ -74,7 +74,7 @@ final class Broadcast {
     }
 
     /** Notifies all other processes that they need not wait for this process. */
-    void sayGoodbye() {
+    void announceLeave() {
         digests.send(processes.remotes.values(), Phase.LEAVING);
     }
 
@@ -82,7 +82,7 @@ final class Broadcast {
      * Notifies all other processes that they need not wait for this process, but must retain its messages for the next
      * process with its node id.
      */
-    void sayStopped() {
+    void announceStop() {
         digests.send(processes.remotes.values(), phase());
         processes.remotes.keySet().forEach(process -> outlet.send(process, new StopNotice.Stopped()));
     }
@@ -102,35 +102,35 @@ final class Broadcast {
     }
 
     boolean canPublish(int bytes, long now) {
-        boolean hasRoom = window.hasRoom(bytes, now);
-        if (!hasRoom && !awaited.isEmpty()) {
+        boolean hasCapacity = window.hasCapacity(bytes, now);
+        if (!hasCapacity && !awaited.isEmpty()) {
             awaited.clear();
             stability.updateAll();
-            hasRoom = window.hasRoom(bytes, now);
+            hasCapacity = window.hasCapacity(bytes, now);
         }
-        if (!hasRoom && makeRoom(now)) {
-            hasRoom = window.hasRoom(bytes, now);
+        if (!hasCapacity && reclaimCapacity(now)) {
+            hasCapacity = window.hasCapacity(bytes, now);
         }
-        if (!hasRoom) {
-            membership.lookForRoom(now);
+        if (!hasCapacity) {
+            membership.scheduleCapacityCheck(now);
         }
-        return hasRoom && mayPublish();
+        return hasCapacity && mayPublish();
     }
 
     /**
      * Discards the messages retained for stopped processes before they delay a publisher. Returns whether it did so.
      */
-    private boolean makeRoom(long now) {
-        boolean isNeeded = processes.keepsForStopped() && window.keepsTooMuch();
+    private boolean reclaimCapacity(long now) {
+        boolean isNeeded = processes.retainsForStopped() && window.isRetainingTooMuch();
         if (isNeeded) {
             membership.dropStopped();
-            waitsForFewer(now);
+            onAwaitedProcessRemoved(now);
         }
         return isNeeded;
     }
 
     boolean canPublishInHandler(int bytes) {
-        return mayPublish() && window.hasRoomForHandler(bytes);
+        return mayPublish() && window.hasCapacityForHandler(bytes);
     }
 
     MessageId publish(String topic, Body payload, Guarantee guarantee, long now) {
@@ -138,7 +138,7 @@ final class Broadcast {
         Published message = new Published(id, deliveries.dependencies(), topic, payload, guarantee);
         processes.own.add(message);
         deliveries.advance(processes.self, now);
-        processes.hasNewMessage(now);
+        processes.onNewMessage(now);
         transmissions.publish(message, now);
         return id;
     }
@@ -155,12 +155,12 @@ final class Broadcast {
             // The remote process may have joined since the last link, so it counts until its next digest
             remote.phase = null;
         }
-        processes.mayLackLinks();
+        processes.onLinksChanged();
         remote.waitedFor = true;
         remote.lastProgressAt = now;
-        remote.heardAt = now;
+        remote.lastReceivedAt = now;
         remote.isPushing = false;
-        remote.pushAgainAt = now;
+        remote.nextPushAt = now;
         // Messages in flight are lost when a link breaks
         remote.pushed = remote.progress(processes.self).delivered();
         // The remote process may not know all senders yet
@@ -173,10 +173,10 @@ final class Broadcast {
         if (remote != null && remote.linked) {
             remote.linked = false;
             remote.unlinkedAt = now;
-            membership.lookSoon(now);
+            membership.scheduleCheck(now);
             SenderLog log = processes.log(process);
             if (log != null) {
-                repair.look(log, false, now);
+                repair.checkForGaps(log, false, now);
             }
         }
     }
@@ -187,22 +187,22 @@ final class Broadcast {
         if (remote != null && !remote.isStopped) {
             remote.isStopped = true;
             unlinked(process, now);
-            waitsForFewer(now);
+            onAwaitedProcessRemoved(now);
         }
     }
 
     /** Publishers that have no link to a departed process learn from the next digest that they need not wait for it. */
-    private void waitsForFewer(long now) {
-        membership.lookSoon(now);
+    private void onAwaitedProcessRemoved(long now) {
+        membership.scheduleCheck(now);
         stability.updateAll();
         digests.sendSoon(now);
     }
 
     private @Nullable RemoteProcess remote(ProcessId process, long now) {
-        processes.hasChanged();
+        processes.onRemoteChanged();
         RemoteProcess remote = processes.remotes.get(process);
         if (remote == null) {
-            if (processes.logOf(process) == null) {
+            if (processes.getOrCreateLog(process) == null) {
                 outlet.drop(DropReason.TOO_MANY_PROCESSES);
                 return null;
             }
@@ -217,7 +217,7 @@ final class Broadcast {
     void received(ProcessId from, List<SyncMessage> messages, long now) {
         RemoteProcess remote = processes.remotes.get(from);
         if (remote != null) {
-            remote.heardAt = now;
+            remote.lastReceivedAt = now;
         }
         for (SyncMessage message : messages) {
             received(from, message, now);
@@ -240,17 +240,17 @@ final class Broadcast {
 
     private void received(ProcessId from, SyncMessage message, long now) {
         if (message instanceof Published published) {
-            arrivals.take(from, published, joining.isJoined(), now);
+            arrivals.receive(from, published, joining.isJoined(), now);
         } else if (message instanceof Digest digest) {
             digest(from, digest, now);
-        } else if (message instanceof Wanted wanted) {
-            repair.answer(from, wanted);
+        } else if (message instanceof ResendRequest request) {
+            repair.respond(from, request);
         } else if (message instanceof Forgotten forgotten) {
             forgotten(from, forgotten, now);
-        } else if (message instanceof CutWanted wanted && remote(from, now) != null) {
-            cutRequests.wanted(from, wanted, phase(), now);
-        } else if (message instanceof CutPart part && joining.take(from, part, now)) {
-            begun(now);
+        } else if (message instanceof CutRequest request && remote(from, now) != null) {
+            cutRequests.onRequest(from, request, phase(), now);
+        } else if (message instanceof CutPart part && joining.receivePart(from, part, now)) {
+            onJoined(now);
         }
     }
 
@@ -261,8 +261,8 @@ final class Broadcast {
         }
         if (digest.phase() == Phase.LEAVING) {
             membership.leave(remote, Reason.GOODBYE);
-            awaited.left(from, digest, now);
-            waitsForFewer(now);
+            awaited.onLeave(from, digest, now);
+            onAwaitedProcessRemoved(now);
             return;
         }
         if (digest.progress().stream()
@@ -271,59 +271,59 @@ final class Broadcast {
             return;
         }
         boolean wasJoined = remote.isJoined();
-        List<Progress> further = remote.heard(digest, processes.self, now);
+        List<Progress> advanced = remote.applyDigest(digest, processes.self, now);
         if (!wasJoined || remote.hasLostLink) {
-            processes.mayLackLinks();
+            processes.onLinksChanged();
         }
         if (remote.isJoined() && !wasJoined) {
-            cutRequests.hasBegun(from);
+            cutRequests.onJoined(from);
             membership.replaced(from);
             remote.pushed = remote.progress(processes.self).delivered();
         }
         if (remote.isJoined()) {
-            awaited.heard(from, digest);
+            awaited.onDigest(from, digest);
         } else if (remote.phase == Phase.RESYNCING) {
             // Its donor may not reach this process. Without this wait, it could lack messages again after each cut
             awaited.add(from.nodeId(), now);
         }
-        remote.over.removeIf(process -> !remote.waitsFor(process));
-        digest.progress().forEach(progress -> learn(remote, progress, now));
-        digests.passOn(remote, further, now);
+        remote.departed.removeIf(process -> !remote.waitsFor(process));
+        digest.progress().forEach(progress -> applyProgress(remote, progress, now));
+        digests.forward(remote, advanced, now);
         transmissions.to(remote, now);
         if (processes.logs.values().stream()
                 .allMatch(log -> remote.progress(log.sender).handled() >= log.known())) {
             remote.behindSince = Alarm.NEVER;
         }
         stability.updateBy(remote);
-        if (!makeRoom(now) && window.isCrowded()) {
-            membership.lookForRoom(now);
+        if (!reclaimCapacity(now) && window.isCongested()) {
+            membership.scheduleCapacityCheck(now);
         }
     }
 
     /** Processes another process's report that a sender has published messages. */
-    private void learn(RemoteProcess from, Progress progress, long now) {
+    private void applyProgress(RemoteProcess from, Progress progress, long now) {
         ProcessId sender = progress.process();
         if (sender.equals(processes.self)) {
             return;
         }
-        Long last = processes.lastOf(sender);
+        Long last = processes.lastMessageOfDeparted(sender);
         if (last != null && progress.known() <= last && !progress.isLinked()) {
-            if (progress.presence() != Presence.OVER && from.over.add(sender)) {
+            if (progress.presence() != Presence.OVER && from.departed.add(sender)) {
                 digests.sendSoon(now);
             }
             return;
         }
-        SenderLog log = processes.logOf(sender);
+        SenderLog log = processes.getOrCreateLog(sender);
         if (log == null) {
             outlet.drop(DropReason.TOO_MANY_PROCESSES);
             return;
         }
         if (sender.equals(from.process)) {
-            log.learn(progress.known());
+            log.advanceKnown(progress.known());
         }
-        repair.look(log, false, now);
+        repair.checkForGaps(log, false, now);
         if (!processes.remotes.containsKey(sender)) {
-            membership.lookSoon(now);
+            membership.scheduleCheck(now);
         }
     }
 
@@ -337,7 +337,7 @@ final class Broadcast {
         boolean isMissing = log.delivered() < forgotten.last() && log.next() == null;
         if (isMissing && repair.isLost(log, remote, forgotten.last(), now)) {
             if (processes.ahead().getOrDefault(log.sender, 0L) >= forgotten.last()) {
-                membership.skipWhatIsAhead();
+                membership.skipRestoredMessages();
                 deliveries.advanceAll(now);
                 stability.updateAll();
             } else {
@@ -359,7 +359,7 @@ final class Broadcast {
             stability.updateAll();
         }
         if (joining.tick(isAlone, now)) {
-            begun(now);
+            onJoined(now);
         }
         if (membership.tick(joining.isJoined() && window.isFull(now), now)) {
             if (joining.isJoined()) {
@@ -372,18 +372,18 @@ final class Broadcast {
             repair.tick(now);
         }
         digests.tick(phase(), now);
-        transmissions.toAll(now);
+        transmissions.pushToAll(now);
     }
 
-    private void begun(long now) {
-        outlet.tell(MessageObserver::joined);
+    private void onJoined(long now) {
+        outlet.notifyObservers(MessageObserver::joined);
         if (joining.isAmongListedNodes()) {
             awaited.addWorkers(now);
         }
         deliveries.advanceAll(now);
-        processes.logs.values().forEach(log -> repair.look(log, true, now));
+        processes.logs.values().forEach(log -> repair.checkForGaps(log, true, now));
         digests.sendBy(now);
-        membership.lookSoon(now);
+        membership.scheduleCheck(now);
         stability.updateAll();
     }
 }

@@ -24,9 +24,9 @@ final class CausalOrder<K> {
         Queue<K> due = new ArrayDeque<>(0);
         for (K next = sender; next != null; next = due.poll()) {
             while (senders.hasNext(next)) {
-                K before = senders.waitsFor(next);
-                if (before != null) {
-                    waiting.computeIfAbsent(before, key -> new LinkedHashSet<>())
+                K awaitedSender = senders.waitsFor(next);
+                if (awaitedSender != null) {
+                    waiting.computeIfAbsent(awaitedSender, key -> new LinkedHashSet<>())
                             .add(next);
                     break;
                 }
@@ -40,8 +40,8 @@ final class CausalOrder<K> {
 
     /** Removes and returns the senders whose next messages were waiting for the given sender. */
     Set<K> removeWaitingFor(K sender) {
-        Set<K> woken = waiting.remove(sender);
-        return woken == null ? Set.of() : woken;
+        Set<K> unblocked = waiting.remove(sender);
+        return unblocked == null ? Set.of() : unblocked;
     }
 
     interface Senders<K> {

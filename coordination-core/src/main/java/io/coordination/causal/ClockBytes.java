@@ -10,39 +10,39 @@ import java.util.TreeMap;
 /** The binary encoding of vector clocks: the number of entries, followed by the name and count of each entry. */
 final class ClockBytes extends WireReader {
 
-    private static final int LEAST_BYTES_OF_AN_ENTRY = 3;
+    private static final int MIN_ENTRY_BYTES = 3;
 
     private ClockBytes(byte[] bytes) {
         super(bytes);
     }
 
     static byte[] write(SortedMap<String, Long> entries) {
-        WireWriter to = new WireWriter();
-        to.number(entries.size(), Integer.MAX_VALUE);
+        WireWriter writer = new WireWriter();
+        writer.number(entries.size(), Integer.MAX_VALUE);
         entries.forEach((member, count) -> {
-            to.text(member, VectorClock.LONGEST_NAME);
-            to.number(count, Long.MAX_VALUE);
+            writer.text(member, VectorClock.LONGEST_NAME);
+            writer.number(count, Long.MAX_VALUE);
         });
-        return to.toBytes();
+        return writer.toBytes();
     }
 
     static Map<String, Long> read(byte[] bytes) {
-        ClockBytes from = new ClockBytes(bytes);
+        ClockBytes reader = new ClockBytes(bytes);
         SortedMap<String, Long> entries = new TreeMap<>();
         try {
-            int size = from.count(Integer.MAX_VALUE, LEAST_BYTES_OF_AN_ENTRY);
+            int size = reader.count(Integer.MAX_VALUE, MIN_ENTRY_BYTES);
             for (int i = 0; i < size; i++) {
-                String member = from.text(VectorClock.LONGEST_NAME);
+                String member = reader.text(VectorClock.LONGEST_NAME);
                 if (!entries.isEmpty() && entries.lastKey().compareTo(member) >= 0) {
-                    throw from.malformed("the members are not sorted");
+                    throw reader.malformed("the members are not sorted");
                 }
-                long count = from.number(Long.MAX_VALUE);
+                long count = reader.number(Long.MAX_VALUE);
                 if (count == 0) {
-                    throw from.malformed("a member has no events");
+                    throw reader.malformed("a member has no events");
                 }
                 entries.put(member, count);
             }
-            from.end();
+            reader.end();
         } catch (MalformedMessageException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }

@@ -16,11 +16,11 @@ public enum ClockOrder {
     /** Neither clock happens before the other. */
     CONCURRENT;
 
-    static ClockOrder of(boolean isLessSomewhere, boolean isMoreSomewhere) {
-        if (isLessSomewhere) {
-            return isMoreSomewhere ? CONCURRENT : BEFORE;
+    static ClockOrder of(boolean hasSmallerEntry, boolean hasLargerEntry) {
+        if (hasSmallerEntry) {
+            return hasLargerEntry ? CONCURRENT : BEFORE;
         }
-        return isMoreSomewhere ? AFTER : EQUAL;
+        return hasLargerEntry ? AFTER : EQUAL;
     }
 
     /** {@return the same relation from the perspective of the other clock} */

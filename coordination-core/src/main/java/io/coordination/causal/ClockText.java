@@ -29,8 +29,8 @@ final class ClockText {
             }
             String member = unescape(entry.substring(0, colon));
             long count = count(text, entry, colon);
-            boolean isNext = entries.isEmpty() || entries.lastKey().compareTo(member) < 0;
-            if (!isNext || count < 1 || !entry.equals(write(member, count))) {
+            boolean isInOrder = entries.isEmpty() || entries.lastKey().compareTo(member) < 0;
+            if (!isInOrder || count < 1 || !entry.equals(write(member, count))) {
                 throw malformed(text, entry);
             }
             entries.put(member, count);

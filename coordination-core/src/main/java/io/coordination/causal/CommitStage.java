@@ -28,7 +28,7 @@ final class CommitStage<T> extends CompletableFuture<T> {
     }
 
     /** Records that the calling thread's transaction must end before this stage can complete. */
-    void waitForCommit() {
+    void bindToCurrentTransaction() {
         committer.set(CALLER.get());
     }
 
@@ -38,19 +38,19 @@ final class CommitStage<T> extends CompletableFuture<T> {
 
     @Override
     public T get() throws InterruptedException, ExecutionException {
-        ensureThatItCanComplete();
+        ensureCanComplete();
         return super.get();
     }
 
     @Override
     public T get(long timeout, TimeUnit unit) throws InterruptedException, ExecutionException, TimeoutException {
-        ensureThatItCanComplete();
+        ensureCanComplete();
         return super.get(timeout, unit);
     }
 
     @Override
     public T join() {
-        ensureThatItCanComplete();
+        ensureCanComplete();
         return super.join();
     }
 
@@ -60,7 +60,7 @@ final class CommitStage<T> extends CompletableFuture<T> {
         return new CommitStage<>(committer);
     }
 
-    private void ensureThatItCanComplete() {
+    private void ensureCanComplete() {
         if (!isDone() && committer.get() == CALLER.get()) {
             throw new IllegalStateException(
                     "The message is sent after the commit, but this thread waits for it within the" + " transaction. Wait after the commit.");

@@ -27,20 +27,20 @@ class CommittedMessages {
     private static final Logger log = LoggerFactory.getLogger("io.coordination.causal");
 
     /** The bytes reserved for each message in addition to its payload. */
-    private static final int OVERHEAD = 256;
+    private static final int OVERHEAD_BYTES = 256;
 
-    private static final int BATCH = 64;
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final int BATCH_SIZE = 64;
+    private static final Duration PUBLISH_TIMEOUT = Duration.ofSeconds(5);
 
     final CrossInstanceSynchronizer target;
     private final Refusals refusals;
     private final Executor workers = Workers.onDemand("coordination-commits");
     private final int bytes;
-    private final Semaphore room;
+    private final Semaphore capacity;
     private final List<PendingMessage> waiting = new ArrayList<>();
 
     /** Completes when no messages are waiting. */
-    private CompletableFuture<@Nullable Void> allLeft = CompletableFuture.completedFuture(null);
+    private CompletableFuture<@Nullable Void> allSent = CompletableFuture.completedFuture(null);
 
     /**
      * Creates the publisher.
@@ -51,7 +51,7 @@ class CommittedMessages {
         this.target = target;
         this.refusals = refusals;
         this.bytes = (int) Math.min(bytes, Integer.MAX_VALUE);
-        this.room = new Semaphore(this.bytes);
+        this.capacity = new Semaphore(this.bytes);
     }
 
     /**
@@ -63,7 +63,7 @@ class CommittedMessages {
                 HandlerCall.isHandling() ? Duration.ZERO : message.options().waitAtMost();
         InterruptedException interrupt = null;
         try {
-            if (room.tryAcquire(size(message), wait.toNanos(), TimeUnit.NANOSECONDS)) {
+            if (capacity.tryAcquire(size(message), wait.toNanos(), TimeUnit.NANOSECONDS)) {
                 return;
             }
         } catch (InterruptedException interrupted) {
@@ -78,11 +78,11 @@ class CommittedMessages {
     }
 
     final void free(PendingMessage message) {
-        room.release(size(message));
+        capacity.release(size(message));
     }
 
     private int size(PendingMessage message) {
-        return Math.min(bytes, message.payload().length() + OVERHEAD);
+        return Math.min(bytes, message.payload().length() + OVERHEAD_BYTES);
     }
 
     /** Called when the message's transaction has ended. */
@@ -92,8 +92,8 @@ class CommittedMessages {
             add(message);
         } else {
             free(message);
-            String why = "Its transaction was not committed.";
-            end(message, null, refusals.of(message.topic(), Reason.ROLLED_BACK, why, null));
+            String reason = "Its transaction was not committed.";
+            end(message, null, refusals.of(message.topic(), Reason.ROLLED_BACK, reason, null));
         }
     }
 
@@ -101,7 +101,7 @@ class CommittedMessages {
         boolean isFirst;
         synchronized (waiting) {
             isFirst = waiting.isEmpty();
-            allLeft = isFirst ? new CompletableFuture<>() : allLeft;
+            allSent = isFirst ? new CompletableFuture<>() : allSent;
             waiting.add(message);
         }
         if (isFirst) {
@@ -116,21 +116,21 @@ class CommittedMessages {
     }
 
     /** Waits until all messages have been sent, or the timeout expires. */
-    void settle(Duration atMost) {
-        if (!awaitAllLeft(atMost)) {
+    void settle(Duration timeout) {
+        if (!awaitAllSent(timeout)) {
             log.warn("Committed messages are still waiting to be sent while this instance shuts down.");
         }
     }
 
     /** Returns false if messages are still waiting when the timeout expires. */
-    final boolean awaitAllLeft(Duration atMost) {
+    final boolean awaitAllSent(Duration timeout) {
         CompletableFuture<@Nullable Void> end;
         synchronized (waiting) {
-            end = allLeft;
+            end = allSent;
         }
         try {
-            Object unused = end.get(atMost.toNanos(), TimeUnit.NANOSECONDS);
-        } catch (TimeoutException | ExecutionException late) {
+            Object unused = end.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (TimeoutException | ExecutionException timedOut) {
             return false;
         } catch (InterruptedException interrupted) {
             InterruptibleThread.interruptAgain();
@@ -153,9 +153,9 @@ class CommittedMessages {
         synchronized (waiting) {
             waiting.subList(0, sentCount).clear();
             if (waiting.isEmpty()) {
-                allLeft.complete(null);
+                allSent.complete(null);
             }
-            return List.copyOf(waiting.subList(0, Math.min(BATCH, waiting.size())));
+            return List.copyOf(waiting.subList(0, Math.min(BATCH_SIZE, waiting.size())));
         }
     }
 
@@ -165,14 +165,14 @@ class CommittedMessages {
     }
 
     private void publish(PendingMessage message) {
-        PublishOptions options = message.options().withWaitAtMost(PATIENCE);
+        PublishOptions options = message.options().withWaitAtMost(PUBLISH_TIMEOUT);
         while (true) {
             try {
                 var unused = target.publish(message.topic(), message.payload(), options)
                         .whenComplete((id, failure) -> published(message, id, failure));
                 return;
             } catch (RuntimeException | Error failure) {
-                if (!isForNow(failure)) {
+                if (!isTransient(failure)) {
                     log.atLevel(staysInOutbox(message, failure) ? Level.DEBUG : Level.WARN)
                             .log(
                                     "A message to the topic \"{}\" was committed, but this instance" + " cannot publish it: {}",
@@ -192,15 +192,15 @@ class CommittedMessages {
                 && refused.reason() == Reason.CLOSED;
     }
 
-    private static boolean isForNow(Throwable failure) {
+    private static boolean isTransient(Throwable failure) {
         return failure instanceof MessageRefusedException refused
                 && (refused.reason() == Reason.NO_ROOM || refused.reason() == Reason.NOT_JOINED);
     }
 
     private void published(PendingMessage message, @Nullable MessageId id, @Nullable Throwable failure) {
-        MessageId published = failure instanceof NotConfirmedException late ? late.message() : id;
+        MessageId published = failure instanceof NotConfirmedException timedOut ? timedOut.message() : id;
         if (published != null) {
-            left(message, published);
+            onSent(message, published);
             end(message, id, failure);
         } else if (failure != null) {
             end(message, null, message.notPublished(failure));
@@ -208,7 +208,7 @@ class CommittedMessages {
     }
 
     /** Called on any thread when the message has been published under the given id. */
-    void left(PendingMessage message, MessageId id) {}
+    void onSent(PendingMessage message, MessageId id) {}
 
     /** Completes the stage of a message, on another thread if user code depends on it. */
     private void end(PendingMessage message, @Nullable MessageId id, @Nullable Throwable failure) {

@@ -8,17 +8,17 @@ import java.util.Map;
  * contains all messages that happened before it, except those of terminated processes.
  *
  * @param begin for each process, the last message that is no longer delivered because all processes have handled it
- * @param over for each process that has left permanently, its last message, which all processes have handled
+ * @param terminated for each process that has left permanently, its last message, which all processes have handled
  * @param delivered for each process, the last message that the snapshots contain
  * @param snapshots the state of the subscribers, by name
  */
 record Cut(
         Map<ProcessId, Long> begin,
-        Map<ProcessId, Long> over,
+        Map<ProcessId, Long> terminated,
         Map<ProcessId, Long> delivered,
         Map<String, byte[]> snapshots) {
 
-    Cut with(Map<String, byte[]> all) {
-        return new Cut(begin, over, delivered, all);
+    Cut with(Map<String, byte[]> newSnapshots) {
+        return new Cut(begin, terminated, delivered, newSnapshots);
     }
 }

@@ -24,9 +24,9 @@ final class Deliveries implements CausalOrder.Senders<ProcessId> {
     private final Deque<UnhandledMessage> unhandled = new ArrayDeque<>();
 
     /** The senders of the messages delivered since this process last published. */
-    private final Set<ProcessId> news = new LinkedHashSet<>();
+    private final Set<ProcessId> recentSenders = new LinkedHashSet<>();
 
-    private @Nullable SenderLog lastNews;
+    private @Nullable SenderLog lastRecentLog;
     private long now;
 
     Deliveries(KnownProcesses processes, Outlet outlet, Repair repair, Digests digests, Stability stability) {
@@ -39,36 +39,36 @@ final class Deliveries implements CausalOrder.Senders<ProcessId> {
 
     /** Returns the dependencies of this process's next message, omitting those of its previous message. */
     List<MessageId> dependencies() {
-        if (news.isEmpty()) {
+        if (recentSenders.isEmpty()) {
             return List.of();
         }
         List<MessageId> dependencies = new ArrayList<>();
-        for (ProcessId sender : news) {
+        for (ProcessId sender : recentSenders) {
             // Include terminated senders, because partitioned processes may not know of their messages
             long last = processes.delivered(sender);
             if (last > 0) {
                 dependencies.add(new MessageId(sender, last));
             }
         }
-        news.clear();
-        lastNews = null;
+        recentSenders.clear();
+        lastRecentLog = null;
         return dependencies;
     }
 
     /** Called when subscribers have taken over state that contains messages from these senders. */
-    void know(Set<ProcessId> senders) {
-        news.addAll(senders);
-        news.remove(processes.self);
+    void addDependencies(Set<ProcessId> senders) {
+        recentSenders.addAll(senders);
+        recentSenders.remove(processes.self);
     }
 
     /** Delivers all messages that have become deliverable now that a sender has a new message. */
-    void advance(ProcessId sender, long at) {
-        now = at;
+    void advance(ProcessId sender, long time) {
+        now = time;
         order.advance(sender, this);
     }
 
-    void advanceAll(long at) {
-        List.copyOf(processes.logs.keySet()).forEach(sender -> advance(sender, at));
+    void advanceAll(long time) {
+        List.copyOf(processes.logs.keySet()).forEach(sender -> advance(sender, time));
     }
 
     /**
@@ -103,10 +103,10 @@ final class Deliveries implements CausalOrder.Senders<ProcessId> {
             return null;
         }
         // A linked sender reports its messages in its own digests
-        SenderLog before = processes.logOf(missing.sender());
-        if (before != null && !processes.isLinked(missing.sender())) {
-            before.learn(missing.number());
-            repair.look(before, false, now);
+        SenderLog dependencyLog = processes.getOrCreateLog(missing.sender());
+        if (dependencyLog != null && !processes.isLinked(missing.sender())) {
+            dependencyLog.advanceKnown(missing.number());
+            repair.checkForGaps(dependencyLog, false, now);
         }
         return missing.sender();
     }
@@ -122,14 +122,14 @@ final class Deliveries implements CausalOrder.Senders<ProcessId> {
         log.deliver(clock);
         if (log.next() == null) {
             // Another sender's message may have unblocked this sender. Repair its next gap without waiting for a digest
-            repair.look(log, true, now);
+            repair.checkForGaps(log, true, now);
         }
         if (log.delivered() == 1) {
-            stability.hasNewSender();
+            stability.onNewSender();
         }
-        if (log != processes.own && log != lastNews) {
-            news.add(sender);
-            lastNews = log;
+        if (log != processes.own && log != lastRecentLog) {
+            recentSenders.add(sender);
+            lastRecentLog = log;
         }
         UnhandledMessage next = new UnhandledMessage(log, message, clock);
         unhandled.add(next);
@@ -145,17 +145,17 @@ final class Deliveries implements CausalOrder.Senders<ProcessId> {
     private VectorClock clock(SenderLog log, Published message) {
         VectorClock clock = log.clock().with(log.name, message.id().number());
         for (MessageId dependency : message.dependencies()) {
-            SenderLog before = processes.log(dependency.sender());
-            if (before != null && before != log) {
-                clock = clock.overwrite(before.name, dependency.number());
+            SenderLog dependencyLog = processes.log(dependency.sender());
+            if (dependencyLog != null && dependencyLog != log) {
+                clock = clock.overwrite(dependencyLog.name, dependency.number());
             }
         }
         return clock;
     }
 
     /** Called when a subscriber has handled these messages. */
-    void handled(List<SubscriberQueue.Delivery> done, long at) {
-        now = at;
+    void handled(List<SubscriberQueue.Delivery> done, long time) {
+        now = time;
         for (SubscriberQueue.Delivery delivery : done) {
             delivery.message.subscribers--;
         }

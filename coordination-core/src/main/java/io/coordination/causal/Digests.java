@@ -15,9 +15,9 @@ import java.util.List;
  */
 final class Digests {
 
-    private static final long SOON = 100_000_000;
-    private static final long SHORTEST_PAUSE = 1_000_000_000;
-    private static final long LONGEST_PAUSE = 10 * SHORTEST_PAUSE;
+    private static final long MIN_CHANGE_DELAY = 100_000_000;
+    private static final long MIN_INTERVAL = 1_000_000_000;
+    private static final long MAX_INTERVAL = 10 * MIN_INTERVAL;
 
     private final KnownProcesses processes;
     private final Outlet outlet;
@@ -26,20 +26,20 @@ final class Digests {
      * The number of handled messages from one sender that triggers an immediate digest, because the sender may be
      * waiting for capacity.
      */
-    private final int mostUntold;
+    private final int maxUnreported;
 
     private long number;
-    private long allAt = Alarm.NEVER;
+    private long nextBroadcastAt = Alarm.NEVER;
 
     Digests(KnownProcesses processes, MessageSettings settings, Outlet outlet) {
         this.processes = processes;
         this.outlet = outlet;
-        this.mostUntold = settings.window() / 4;
+        this.maxUnreported = settings.window() / 4;
     }
 
     void sendSoon(long now) {
-        if (allAt == Alarm.NEVER) {
-            sendBy(now + soon());
+        if (nextBroadcastAt == Alarm.NEVER) {
+            sendBy(now + changeDelay());
         }
     }
 
@@ -47,22 +47,22 @@ final class Digests {
      * The delay grows with the number of processes, because each process sends a digest to all others and each digest
      * lists them all.
      */
-    private long soon() {
-        return Math.max(SOON, Math.min(RemoteProcess.SILENCE / 2, processes.remotes.size() * SOON / 10));
+    private long changeDelay() {
+        return Math.max(MIN_CHANGE_DELAY, Math.min(RemoteProcess.STALL_TIMEOUT / 2, processes.remotes.size() * MIN_CHANGE_DELAY / 10));
     }
 
     void sendBy(long nanos) {
-        allAt = nanos;
+        nextBroadcastAt = nanos;
         outlet.wakeBy(nanos);
     }
 
     void sendBy(RemoteProcess remote, long nanos) {
-        remote.digestAt = Math.min(remote.digestAt, nanos);
-        outlet.wakeBy(remote.digestAt);
+        remote.nextDigestAt = Math.min(remote.nextDigestAt, nanos);
+        outlet.wakeBy(remote.nextDigestAt);
     }
 
     void handled(SenderLog log, long now) {
-        if (++log.untold >= mostUntold) {
+        if (++log.unreportedCount >= maxUnreported) {
             sendBy(now);
         } else {
             sendSoon(now);
@@ -82,68 +82,68 @@ final class Digests {
     }
 
     /** Forwards the progress of {@code from} to the senders that are linked to this process but not to {@code from}. */
-    void passOn(RemoteProcess from, List<Progress> further, long now) {
-        for (Progress progress : further) {
+    void forward(RemoteProcess from, List<Progress> advanced, long now) {
+        for (Progress progress : advanced) {
             if (progress.isLinked()) {
                 continue;
             }
             RemoteProcess sender = processes.remotes.get(progress.process());
             SenderLog log = processes.log(progress.process());
             if (sender != null && log != null && sender != from && sender.linked) {
-                sendBy(sender, progress.handled() > 0 && progress.handled() <= log.urgent ? now : now + soon());
+                sendBy(sender, progress.handled() > 0 && progress.handled() <= log.urgent ? now : now + changeDelay());
             }
         }
     }
 
     void tick(Phase phase, long now) {
-        boolean all = allAt <= now;
-        if (all) {
-            allAt = Alarm.NEVER;
-            processes.logs.values().forEach(log -> log.untold = 0);
+        boolean isBroadcastDue = nextBroadcastAt <= now;
+        if (isBroadcastDue) {
+            nextBroadcastAt = Alarm.NEVER;
+            processes.logs.values().forEach(log -> log.unreportedCount = 0);
         }
-        outlet.wakeBy(allAt);
+        outlet.wakeBy(nextBroadcastAt);
         List<RemoteProcess> due = processes.remotes.values().stream()
-                .filter(remote -> remote.linked && (all || remote.digestAt <= now))
+                .filter(remote -> remote.linked && (isBroadcastDue || remote.nextDigestAt <= now))
                 .toList();
         if (!due.isEmpty()) {
             boolean isBusy = processes.logs.values().stream().anyMatch(log -> log.handled() < log.delivered());
             for (RemoteProcess remote : due) {
-                long longer = Math.min(LONGEST_PAUSE, Math.max(SHORTEST_PAUSE, 2 * remote.digestPause));
+                long backoff = Math.min(MAX_INTERVAL, Math.max(MIN_INTERVAL, 2 * remote.digestPause));
                 remote.digestPause =
-                        isBusy ? Math.max(RemoteProcess.SILENCE / 4, soon()) : all ? SHORTEST_PAUSE : longer;
-                remote.digestAt = now + remote.digestPause;
+                        isBusy ? Math.max(RemoteProcess.STALL_TIMEOUT / 4, changeDelay()) : isBroadcastDue ? MIN_INTERVAL : backoff;
+                remote.nextDigestAt = now + remote.digestPause;
             }
             send(due, phase);
         }
-        processes.remotes.values().forEach(remote -> outlet.wakeBy(remote.linked ? remote.digestAt : Alarm.NEVER));
+        processes.remotes.values().forEach(remote -> outlet.wakeBy(remote.linked ? remote.nextDigestAt : Alarm.NEVER));
     }
 
-    void send(Collection<RemoteProcess> to, Phase phase) {
-        boolean allSpeakOfAll = processes.allSpeakOfAll();
-        boolean keepsForStopped = processes.keepsForStopped();
-        for (RemoteProcess remote : to) {
+    void send(Collection<RemoteProcess> recipients, Phase phase) {
+        boolean allReportOnAll = processes.allDigestsCoverAllSenders();
+        boolean keepsForStopped = processes.retainsForStopped();
+        for (RemoteProcess remote : recipients) {
             List<Progress> progress = new ArrayList<>();
-            List<RemoteProcess> unheard = processes.unheardBy(remote);
+            List<RemoteProcess> unreached = processes.notLinkedTo(remote);
             for (SenderLog log : processes.logs.values()) {
-                progress.add(processes.progress(log, remote, unheard, allSpeakOfAll));
+                progress.add(processes.progress(log, remote, unreached, allReportOnAll));
             }
-            for (ProcessId process : remote.over) {
-                Long last = processes.lastOf(process);
-                if (last != null && progress.size() < SyncMessage.MOST_PROCESSES) {
-                    progress.add(Progress.over(process, last));
+            for (ProcessId process : remote.departed) {
+                Long last = processes.lastMessageOfDeparted(process);
+                if (last != null && progress.size() < SyncMessage.MAX_PROCESSES) {
+                    progress.add(Progress.terminated(process, last));
                 }
             }
             outlet.send(remote.process, new Digest(remote.process.incarnation(), ++number, phase, progress));
             if (keepsForStopped) {
-                confirmForRunning(remote.process, unheard);
+                confirmForRunning(remote.process, unreached);
             }
         }
     }
 
-    private void confirmForRunning(ProcessId sender, List<RemoteProcess> unheard) {
+    private void confirmForRunning(ProcessId sender, List<RemoteProcess> unreached) {
         SenderLog log = processes.log(sender);
         long handled = log == null ? 0 : log.handled();
-        for (RemoteProcess remote : unheard) {
+        for (RemoteProcess remote : unreached) {
             if (!remote.isStopped) {
                 handled = Math.min(handled, remote.progress(sender).handled());
             }

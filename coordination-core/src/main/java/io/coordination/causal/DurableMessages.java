@@ -31,10 +31,10 @@ final class DurableMessages extends CommittedMessages {
     private static final Logger log = SanitizingLogger.named("io.coordination.causal");
 
     /** The interval between checks for handled messages, and the delay before a database call is retried. */
-    private static final long PAUSE = Duration.ofMillis(100).toNanos();
+    private static final long POLL_INTERVAL = Duration.ofMillis(100).toNanos();
 
     /** At shutdown, the wait for durable messages is limited to the shutdown timeout divided by this number. */
-    private static final int FAREWELL_DIVISOR = 5;
+    private static final int SHUTDOWN_TIMEOUT_DIVISOR = 5;
 
     final ProcessId self;
     final Outbox outbox;
@@ -52,7 +52,7 @@ final class DurableMessages extends CommittedMessages {
     private final ConcurrentSkipListMap<Long, String> published = new ConcurrentSkipListMap<>();
 
     /** The number of messages that this process has assigned an id and that are still in the outbox. */
-    private final AtomicInteger open = new AtomicInteger();
+    private final AtomicInteger pendingCount = new AtomicInteger();
 
     private final AtomicBoolean isRemoving = new AtomicBoolean();
     private volatile boolean isSettled;
@@ -83,7 +83,7 @@ final class DurableMessages extends CommittedMessages {
     PendingMessage write(PendingMessage message) {
         reserve(message);
         try {
-            return message.in(outbox.add(self, message.topic(), message.payload()));
+            return message.withRow(outbox.add(self, message.topic(), message.payload()));
         } catch (RuntimeException | Error failure) {
             free(message);
             throw failure;
@@ -111,7 +111,7 @@ final class DurableMessages extends CommittedMessages {
                         .completeExceptionally(message.notPublished(new IllegalStateException("not claimed"))));
             }
         }
-        open.addAndGet(ready.size());
+        pendingCount.addAndGet(ready.size());
         return ready;
     }
 
@@ -129,14 +129,14 @@ final class DurableMessages extends CommittedMessages {
     }
 
     @Override
-    void left(PendingMessage message, MessageId id) {
+    void onSent(PendingMessage message, MessageId id) {
         published.put(id.number(), Objects.requireNonNull(message.row()).key());
         removeSoon();
     }
 
     private void removeSoon() {
         if (isRemoving.compareAndSet(false, true)) {
-            runAfter(PAUSE, () -> {
+            runAfter(POLL_INTERVAL, () -> {
                 // The application closes its database after this object is closed
                 if (!isClosed) {
                     removeHandled();
@@ -156,7 +156,7 @@ final class DurableMessages extends CommittedMessages {
         try {
             if (!done.isEmpty()) {
                 outbox.remove(done.values());
-                done.forEach((number, key) -> open.addAndGet(published.remove(number, key) ? -1 : 0));
+                done.forEach((number, key) -> pendingCount.addAndGet(published.remove(number, key) ? -1 : 0));
             }
         } catch (RuntimeException failure) {
             log.warn("Handled durable messages could not be removed from the outbox: {}", failure.toString());
@@ -168,9 +168,9 @@ final class DurableMessages extends CommittedMessages {
     }
 
     private void pause() {
-        CompletableFuture<Boolean> later = new CompletableFuture<>();
-        Object unused = scheduler.at(time.nanos() + PAUSE, () -> later.complete(true));
-        later.join();
+        CompletableFuture<Boolean> elapsed = new CompletableFuture<>();
+        Object unused = scheduler.at(time.nanos() + POLL_INTERVAL, () -> elapsed.complete(true));
+        elapsed.join();
     }
 
     /**
@@ -178,14 +178,14 @@ final class DurableMessages extends CommittedMessages {
      * them. Another instance sends any remaining messages from the outbox, so this wait only avoids duplicates.
      */
     @Override
-    void settle(Duration farewell) {
+    void settle(Duration shutdownTimeout) {
         if (hasBacklog || isClosed) {
             return;
         }
-        Duration atMost = farewell.dividedBy(FAREWELL_DIVISOR);
-        long until = time.nanos() + atMost.toNanos();
-        hasBacklog = !awaitAllLeft(atMost);
-        while (open.get() > 0 && !isSettled && time.nanos() < until) {
+        Duration timeout = shutdownTimeout.dividedBy(SHUTDOWN_TIMEOUT_DIVISOR);
+        long deadline = time.nanos() + timeout.toNanos();
+        hasBacklog = !awaitAllSent(timeout);
+        while (pendingCount.get() > 0 && !isSettled && time.nanos() < deadline) {
             // Rows retained for a stopped instance remain. The other rows are removed during the pause
             isSettled = isHandledByRunning.getAsBoolean();
             pause();

@@ -97,7 +97,7 @@ final class EffectRunner implements Outlet {
                 long last = sent == 0 ? 0 : batch.get(sent - 1).id().number();
                 boolean isFull = sent < batch.size();
                 batch = stepper.take(now -> {
-                    broadcast.transmissions.taken(to, last, isFull, now);
+                    broadcast.transmissions.accepted(to, last, isFull, now);
                     return isFull ? List.of() : broadcast.transmissions.next(to);
                 });
             }
@@ -114,13 +114,13 @@ final class EffectRunner implements Outlet {
     }
 
     @Override
-    public void takeCut(ProcessId asker, long attempt, Cut cut) {
-        Consumer<byte[]> taken = bytes -> stepper.act(now -> broadcast.cutRequests.taken(asker, attempt, bytes));
+    public void takeCut(ProcessId requester, long attempt, Cut cut) {
+        Consumer<byte[]> onCutTaken = bytes -> stepper.act(now -> broadcast.cutRequests.onCutTaken(requester, attempt, bytes));
         List<SubscriberQueue> withState = queues.withState();
         if (withState.isEmpty()) {
-            stepper.afterwards(() -> taken.accept(transfers.write(cut)));
+            stepper.afterwards(() -> onCutTaken.accept(transfers.write(cut)));
         } else {
-            transfers.take(withState, cut, taken);
+            transfers.take(withState, cut, onCutTaken);
         }
     }
 
@@ -143,13 +143,13 @@ final class EffectRunner implements Outlet {
     }
 
     @Override
-    public void over(ProcessId process) {
-        queues.inboxes().forEach(inbox -> onWorkersAfterwards(() -> inbox.forget(process)));
+    public void departed(ProcessId process) {
+        queues.inboxes().forEach(inbox -> runOnWorkerAfterStep(() -> inbox.forget(process)));
     }
 
     @Override
-    public void tell(Consumer<MessageObserver> news) {
-        stepper.afterwards(() -> observers.tell(news));
+    public void notifyObservers(Consumer<MessageObserver> event) {
+        stepper.afterwards(() -> observers.tell(event));
     }
 
     /** Must be called outside a step. User code that depends on the publication runs on another thread. */
@@ -157,18 +157,18 @@ final class EffectRunner implements Outlet {
         if (publication.confirmed.getNumberOfDependents() == 0) {
             publication.confirmed.complete(publication.id());
         } else {
-            onWorkers(() -> publication.confirmed.complete(publication.id()));
+            runOnWorker(() -> publication.confirmed.complete(publication.id()));
         }
     }
 
-    void onWorkersAfterwards(Runnable task) {
-        stepper.afterwards(() -> onWorkers(task));
+    void runOnWorkerAfterStep(Runnable task) {
+        stepper.afterwards(() -> runOnWorker(task));
     }
 
-    private void onWorkers(Runnable task) {
+    private void runOnWorker(Runnable task) {
         try {
             workers.execute(task);
-        } catch (RuntimeException | Error refused) {
+        } catch (RuntimeException | Error rejected) {
             // No thread is available. Run the task on this thread, or callers would wait forever
             task.run();
         }

@@ -22,57 +22,57 @@ import org.jspecify.annotations.Nullable;
 public record Envelope(MessageId id, Body payload, @Nullable String request) {
 
     /** The maximum payload size, which leaves space for the envelope. */
-    static final int LARGEST_PAYLOAD = MessageSettings.LARGEST_PAYLOAD - 512;
+    static final int MAX_PAYLOAD_BYTES = MessageSettings.LARGEST_PAYLOAD - 512;
 
     /** A zero byte, with which no text begins, followed by "message". */
-    private static final long MARK = 0x006d657373616765L;
+    private static final long MAGIC = 0x006d657373616765L;
 
     private static final int DURABLE = 1;
-    private static final int AGAIN = 2;
-    private static final int LONGEST_REQUEST = 192;
+    private static final int REDELIVERY = 2;
+    private static final int MAX_REQUEST_LENGTH = 192;
 
     /** Process incarnations are timestamps, and never have this bit set. */
-    private static final long OUTBOX = 1L << 62;
+    private static final long OUTBOX_BIT = 1L << 62;
 
     /**
      * Returns the sender used in the ids of a process's durable messages, which are numbered separately from its other
      * messages.
      */
     static ProcessId sender(ProcessId process) {
-        return new ProcessId(process.nodeId(), process.incarnation() | OUTBOX);
+        return new ProcessId(process.nodeId(), process.incarnation() | OUTBOX_BIT);
     }
 
     /** {@return whether this id was assigned by an outbox} */
     public static boolean isDurable(MessageId id) {
-        return (id.sender().incarnation() & OUTBOX) != 0;
+        return (id.sender().incarnation() & OUTBOX_BIT) != 0;
     }
 
     /** {@return the process that corresponds to the sender in a message id} */
     public static ProcessId process(ProcessId sender) {
-        return new ProcessId(sender.nodeId(), sender.incarnation() & ~OUTBOX);
+        return new ProcessId(sender.nodeId(), sender.incarnation() & ~OUTBOX_BIT);
     }
 
     static Body durable(MessageId id, Body payload) {
-        WireWriter to = begin(DURABLE);
-        to.text(id.sender().nodeId(), ProcessId.LONGEST_NODE_ID);
-        to.number(id.sender().incarnation(), Long.MAX_VALUE);
-        to.number(id.number(), Long.MAX_VALUE);
-        to.bytes(payload);
-        return to.body();
+        WireWriter writer = begin(DURABLE);
+        writer.text(id.sender().nodeId(), ProcessId.LONGEST_NODE_ID);
+        writer.number(id.sender().incarnation(), Long.MAX_VALUE);
+        writer.number(id.number(), Long.MAX_VALUE);
+        writer.bytes(payload);
+        return writer.body();
     }
 
-    static Body again(String request, Body payload) {
-        WireWriter to = begin(AGAIN);
-        to.text(request, LONGEST_REQUEST);
-        to.bytes(payload);
-        return to.body();
+    static Body redelivery(String request, Body payload) {
+        WireWriter writer = begin(REDELIVERY);
+        writer.text(request, MAX_REQUEST_LENGTH);
+        writer.bytes(payload);
+        return writer.body();
     }
 
     private static WireWriter begin(int kind) {
-        WireWriter to = new WireWriter();
-        to.fixed(MARK);
-        to.octet(kind);
-        return to;
+        WireWriter writer = new WireWriter();
+        writer.fixed(MAGIC);
+        writer.octet(kind);
+        return writer;
     }
 
     /**
@@ -83,7 +83,7 @@ public record Envelope(MessageId id, Body payload, @Nullable String request) {
         Body body = message.payload();
         boolean isPlain = type == Body.class
                 || body.length() < Long.BYTES
-                || body.buffer().getLong() != MARK;
+                || body.buffer().getLong() != MAGIC;
         return isPlain ? new Envelope(message.id(), body, null) : new Reader(body).read(message.id());
     }
 
@@ -101,8 +101,8 @@ public record Envelope(MessageId id, Body payload, @Nullable String request) {
             if (kind == DURABLE) {
                 ProcessId sender = new ProcessId(text(ProcessId.LONGEST_NODE_ID), number(Long.MAX_VALUE));
                 id = new MessageId(sender, number(Long.MAX_VALUE));
-            } else if (kind == AGAIN) {
-                request = text(LONGEST_REQUEST);
+            } else if (kind == REDELIVERY) {
+                request = text(MAX_REQUEST_LENGTH);
             } else {
                 throw malformed("an envelope of kind " + kind + ", which only a later version supports");
             }

@@ -37,63 +37,63 @@ record HandlerCall(
             UnhandledMessage unhandled,
             int attempt,
             @Nullable ClockOrder toPrevious,
-            Stopwatch watch) {
+            Stopwatch stopwatch) {
         Published message = unhandled.published;
         MessageId id = message.id();
         Envelope envelope = new Envelope(id, message.payload(), null);
-        boolean isPassedOn = subscriber.type() == Envelope.class;
+        boolean isForwarded = subscriber.type() == Envelope.class;
         T payload;
         try {
             envelope = Envelope.open(message, subscriber.type());
-            if (isForAnother(subscriber, envelope.request()) || otherKinds.test(envelope.payload())) {
+            if (isForAnotherSubscriber(subscriber, envelope.request()) || otherKinds.test(envelope.payload())) {
                 return true;
             }
             @SuppressWarnings("unchecked") // The codec returns the type that the subscriber has declared
-            T read = (T) (isPassedOn ? envelope : payloads.read(envelope.payload(), subscriber.type()));
+            T read = (T) (isForwarded ? envelope : payloads.read(envelope.payload(), subscriber.type()));
             payload = read;
         } catch (Throwable unreadable) {
-            giveUp(subscriber, message, envelope, 0, unreadable, watch);
+            giveUp(subscriber, message, envelope, 0, unreadable, stopwatch);
             return true;
         }
         ReceivedMessage<T> received =
                 new ReceivedMessage<>(message.topic(), payload, id, unhandled.clock, attempt, toPrevious);
 
         Throwable failure = handle(subscriber, received, envelope.id());
-        Duration took = watch.lap();
+        Duration elapsed = stopwatch.lap();
         if (failure == null) {
-            if (!isPassedOn) {
-                observers.tell(observer -> observer.handled(subscriber.name(), id, took));
+            if (!isForwarded) {
+                observers.tell(observer -> observer.handled(subscriber.name(), id, elapsed));
             }
             return true;
         }
-        observers.tell(observer -> observer.failed(subscriber.name(), id, attempt, took, failure));
+        observers.tell(observer -> observer.failed(subscriber.name(), id, attempt, elapsed, failure));
         if (attempt < subscriber.options().attempts()) {
             return false;
         }
-        giveUp(subscriber, message, envelope, attempt, failure, watch);
+        giveUp(subscriber, message, envelope, attempt, failure, stopwatch);
         return true;
     }
 
     /** A dead letter is redelivered only in the process that requested it, and only to the subscriber that failed. */
-    private boolean isForAnother(Subscriber<?> subscriber, @Nullable String request) {
-        return request != null && (kept == null || !kept.hasAsked(request, subscriber.name()));
+    private boolean isForAnotherSubscriber(Subscriber<?> subscriber, @Nullable String request) {
+        return request != null && (kept == null || !kept.hasRequested(request, subscriber.name()));
     }
 
     /**
      * Calls the handler, and returns its failure or null.
      *
-     * @param lasting the id that the message keeps when another process sends it
+     * @param stableId the id that the message keeps when another process sends it
      */
-    private <T> @Nullable Throwable handle(Subscriber<T> subscriber, ReceivedMessage<T> message, MessageId lasting) {
+    private <T> @Nullable Throwable handle(Subscriber<T> subscriber, ReceivedMessage<T> message, MessageId stableId) {
         Inbox inbox = subscriber.options().inbox();
         HANDLING.set(true);
-        new RunningListener(subscriber.name(), lasting).enter();
+        new RunningListener(subscriber.name(), stableId).enter();
 
         try {
             if (inbox == null) {
                 subscriber.handler().handle(message);
             } else if (!inbox.handleOnce(
-                    subscriber.name(), lasting, () -> subscriber.handler().handle(message))) {
+                    subscriber.name(), stableId, () -> subscriber.handler().handle(message))) {
                 observers.tell(observer -> observer.dropped(DropReason.DUPLICATE));
             }
             return null;
@@ -111,20 +111,20 @@ record HandlerCall(
             Envelope envelope,
             int attempts,
             Throwable cause,
-            Stopwatch watch) {
+            Stopwatch stopwatch) {
         // Copy the payload, because dead letters are retained for a long time
         Body payload = Body.of(envelope.payload().bytes());
-        DeadLetter dead = new DeadLetter(subscriber.name(), message.topic(), message.id(), payload, attempts, cause);
-        observers.tell(observer -> observer.deadLetter(dead));
+        DeadLetter letter = new DeadLetter(subscriber.name(), message.topic(), message.id(), payload, attempts, cause);
+        observers.tell(observer -> observer.deadLetter(letter));
         try {
             if (kept != null) {
-                kept.keep(dead);
+                kept.keep(letter);
             }
-            deadLetters.take(dead);
+            deadLetters.take(letter);
         } catch (Throwable failure) {
-            observers.tell(observer -> observer.deadLetterNotTaken(dead, failure));
+            observers.tell(observer -> observer.deadLetterNotTaken(letter, failure));
         }
-        Duration unused = watch.lap();
+        Duration unused = stopwatch.lap();
     }
 
     /** Times consecutive calls, reading the clock only once per call. */

@@ -4,7 +4,7 @@ import io.coordination.ProcessId;
 import io.coordination.causal.MessageObserver.DropReason;
 import io.coordination.causal.MessageObserver.MessagesSkipped;
 import io.coordination.causal.SyncMessage.CutPart;
-import io.coordination.causal.SyncMessage.CutWanted;
+import io.coordination.causal.SyncMessage.CutRequest;
 import io.coordination.causal.SyncMessage.Phase;
 import io.coordination.channel.MalformedMessageException;
 import io.coordination.time.Alarm;
@@ -25,23 +25,23 @@ import org.jspecify.annotations.Nullable;
 final class Joining {
 
     /** Other processes may be starting too, and links take a moment to establish. */
-    private static final long LOOKS_AROUND = 1_000_000_000;
+    private static final long DISCOVERY_WAIT = 1_000_000_000;
 
     /**
      * Applies while links are missing, because messages published before the other processes are found do not reach
      * them.
      */
-    private static final long LOOKS_FOR_LINKS = 5 * LOOKS_AROUND;
+    private static final long LINK_WAIT = 5 * DISCOVERY_WAIT;
 
     /** A linked process that sends no digest within this time is assumed not to take part. */
-    private static final long LONGEST_LOOK = 3 * LOOKS_AROUND;
+    private static final long DIGEST_TIMEOUT = 3 * DISCOVERY_WAIT;
 
-    private static final long ASKS_AGAIN = 200_000_000;
+    private static final long RETRY_INTERVAL = 200_000_000;
 
     /** After this many unanswered requests, the next process is tried with twice the limit. */
-    private static final int FIRST_QUESTIONS = 15;
+    private static final int INITIAL_REQUEST_LIMIT = 15;
 
-    private static final int MOST_QUESTIONS = 20 * FIRST_QUESTIONS;
+    private static final int MAX_REQUEST_LIMIT = 20 * INITIAL_REQUEST_LIMIT;
 
     private final KnownProcesses processes;
     private final Outlet outlet;
@@ -51,14 +51,14 @@ final class Joining {
     private @Nullable Set<String> running;
 
     private long startedAt = Alarm.NEVER;
-    private long askAt = Alarm.NEVER;
+    private long nextRequestAt = Alarm.NEVER;
 
     /** The process from which a cut is requested. */
     private @Nullable ProcessId donor;
 
     private long attempt;
-    private int questions;
-    private int mostQuestions = FIRST_QUESTIONS;
+    private int requestCount;
+    private int requestLimit = INITIAL_REQUEST_LIMIT;
     private int nextPart;
     private Map<ProcessId, Long> delivered = Map.of();
     private ByteArrayOutputStream parts = new ByteArrayOutputStream();
@@ -86,7 +86,7 @@ final class Joining {
     void start(@Nullable Set<String> others, long now) {
         running = others;
         startedAt = now;
-        askAt(now);
+        nextRequestAt(now);
     }
 
     /** Called when other processes have discarded messages that this process lacks. */
@@ -94,7 +94,7 @@ final class Joining {
         if (phase == Phase.JOINED) {
             phase = Phase.RESYNCING;
             delivered = processes.reached();
-            ask(from, now);
+            selectDonor(from, now);
         }
     }
 
@@ -104,65 +104,65 @@ final class Joining {
 
     private void end(Phase next) {
         phase = next;
-        askAt = Alarm.NEVER;
+        nextRequestAt = Alarm.NEVER;
         donor = null;
         parts = new ByteArrayOutputStream();
     }
 
     /** Returns whether this process has just joined without a cut. */
     boolean tick(boolean isAlone, long now) {
-        if (askAt > now) {
-            outlet.wakeBy(askAt);
+        if (nextRequestAt > now) {
+            outlet.wakeBy(nextRequestAt);
             return false;
         }
         if (phase == Phase.JOINING && donor == null && (Set.of().equals(running) || isFirst(isAlone, now))) {
             end(Phase.JOINED);
             return true;
         }
-        if (donor == null || ++questions > mostQuestions || !processes.isLinked(donor)) {
-            mostQuestions = donor == null ? FIRST_QUESTIONS : Math.min(MOST_QUESTIONS, 2 * mostQuestions);
-            ask(next(donor), now);
+        if (donor == null || ++requestCount > requestLimit || !processes.isLinked(donor)) {
+            requestLimit = donor == null ? INITIAL_REQUEST_LIMIT : Math.min(MAX_REQUEST_LIMIT, 2 * requestLimit);
+            selectDonor(next(donor), now);
         }
         if (donor != null) {
-            outlet.send(donor, new CutWanted(attempt, nextPart, delivered));
+            outlet.send(donor, new CutRequest(attempt, nextPart, delivered));
         }
-        askAt(now + ASKS_AGAIN);
+        nextRequestAt(now + RETRY_INTERVAL);
         return false;
     }
 
-    private void ask(@Nullable ProcessId process, long now) {
+    private void selectDonor(@Nullable ProcessId process, long now) {
         donor = process;
         attempt++;
-        questions = 0;
+        requestCount = 0;
         nextPart = 0;
         parts = new ByteArrayOutputStream();
-        askAt(now);
+        nextRequestAt(now);
     }
 
-    private void askAt(long nanos) {
-        askAt = nanos;
+    private void nextRequestAt(long nanos) {
+        nextRequestAt = nanos;
         outlet.wakeBy(nanos);
     }
 
     /** Returns the next process that could respond, after the given one that did not. */
-    private @Nullable ProcessId next(@Nullable ProcessId before) {
-        NavigableSet<ProcessId> able = processes.remotes.values().stream()
+    private @Nullable ProcessId next(@Nullable ProcessId previous) {
+        NavigableSet<ProcessId> candidates = processes.remotes.values().stream()
                 .filter(remote -> remote.linked && remote.phase != null && remote.phase != Phase.JOINING)
                 .map(remote -> remote.process)
                 .collect(Collectors.toCollection(TreeSet::new));
-        ProcessId next = before == null ? null : able.higher(before);
-        return next != null || able.isEmpty() ? next : able.first();
+        ProcessId next = previous == null ? null : candidates.higher(previous);
+        return next != null || candidates.isEmpty() ? next : candidates.first();
     }
 
     /** Among processes that start at the same time, the first by name does not wait for the others. */
     private boolean isFirst(boolean isAlone, long now) {
-        if (now - startedAt < (isAlone || hasFoundOthers() ? LOOKS_AROUND : LOOKS_FOR_LINKS)) {
+        if (now - startedAt < (isAlone || hasFoundOthers() ? DISCOVERY_WAIT : LINK_WAIT)) {
             return false;
         }
         return processes.remotes.values().stream().noneMatch(remote -> {
-            boolean isSilent = remote.phase == null && now - startedAt >= LONGEST_LOOK;
+            boolean isUnresponsive = remote.phase == null && now - startedAt >= DIGEST_TIMEOUT;
             boolean isLater = remote.phase == Phase.JOINING && remote.process.compareTo(processes.self) > 0;
-            return remote.linked && !isSilent && !isLater;
+            return remote.linked && !isUnresponsive && !isLater;
         });
     }
 
@@ -179,7 +179,7 @@ final class Joining {
     }
 
     /** Accepts a part of the cut. Returns whether it was the last part, in which case this process has now joined. */
-    boolean take(ProcessId from, CutPart part, long now) {
+    boolean receivePart(ProcessId from, CutPart part, long now) {
         if (phase != Phase.JOINING && phase != Phase.RESYNCING
                 || !from.equals(donor)
                 || part.attempt() != attempt
@@ -187,10 +187,10 @@ final class Joining {
             return false;
         }
         parts.writeBytes(part.bytes().bytes());
-        questions = 0;
+        requestCount = 0;
         nextPart++;
         if (nextPart < part.parts()) {
-            askAt(now);
+            nextRequestAt(now);
             return false;
         }
         try {
@@ -204,12 +204,12 @@ final class Joining {
     }
 
     private void takeOver(Cut cut) {
-        Map<ProcessId, Long> begin = new TreeMap<>(cut.over());
+        Map<ProcessId, Long> begin = new TreeMap<>(cut.terminated());
         begin.putAll(cut.begin());
         begin.forEach((sender, last) -> {
             long first = processes.delivered(sender) + 1;
-            boolean isOver = !cut.begin().containsKey(sender) && processes.isOver(sender, last);
-            SenderLog log = isOver ? null : processes.logOf(sender);
+            boolean isTerminated = !cut.begin().containsKey(sender) && processes.recordDeparture(sender, last);
+            SenderLog log = isTerminated ? null : processes.getOrCreateLog(sender);
             if (log != null) {
                 // Do this even if more was delivered here: later processes start after the messages that this process
                 // has discarded, and need a consistent cut
@@ -217,13 +217,13 @@ final class Joining {
             }
             long skipped = processes.delivered(sender);
             if (phase == Phase.RESYNCING && first <= skipped) {
-                outlet.tell(observer -> observer.skipped(new MessagesSkipped(sender, first, skipped, true)));
-                processes.mayKnow(sender, cut.begin());
+                outlet.notifyObservers(observer -> observer.skipped(new MessagesSkipped(sender, first, skipped, true)));
+                processes.includeDependencies(sender, cut.begin());
             }
         });
         if (!cut.snapshots().isEmpty()) {
             processes.takeOver(cut.delivered());
-            deliveries.know(cut.delivered().keySet());
+            deliveries.addDependencies(cut.delivered().keySet());
         }
         outlet.barrier();
         outlet.takeOver(cut.snapshots(), Map.copyOf(processes.ahead()));

@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class KeptDeadLetters {
 
-    private static final Duration UNTIL_HANDLED = Duration.ofDays(365);
+    private static final Duration CONFIRM_TIMEOUT = Duration.ofDays(365);
 
-    private final int most;
+    private final int capacity;
     private final Deque<DeadLetter> letters = new ArrayDeque<>();
 
     /** The subscribers to which a letter is being redelivered, by the request id in the {@link Envelope}. */
@@ -47,16 +47,16 @@ public final class KeptDeadLetters {
     }
 
     /** Creates a buffer that retains at most the given number of letters. Pass it to a {@link SynchronizerBuilder}. */
-    public KeptDeadLetters(int most) {
-        if (most < 1) {
-            throw new IllegalArgumentException("The number of dead letters to keep must be at least 1, but was " + most + ".");
+    public KeptDeadLetters(int capacity) {
+        if (capacity < 1) {
+            throw new IllegalArgumentException("The number of dead letters to keep must be at least 1, but was " + capacity + ".");
         }
-        this.most = most;
+        this.capacity = capacity;
     }
 
     /** Includes the given stored letters in the list, and makes them available for redelivery. */
-    public void include(Stored value) {
-        stored = value;
+    public void include(Stored source) {
+        stored = source;
     }
 
     /** {@return the stored letters followed by the letters in memory, each group oldest first} */
@@ -86,10 +86,10 @@ public final class KeptDeadLetters {
         Stored source = stored;
         CompletionStage<MessageId> redelivered =
                 source == null || inMemory().contains(letter) ? null : source.giveAgain(letter);
-        return redelivered != null ? redelivered : publishAgain(letter);
+        return redelivered != null ? redelivered : republish(letter);
     }
 
-    private CompletionStage<MessageId> publishAgain(DeadLetter letter) {
+    private CompletionStage<MessageId> republish(DeadLetter letter) {
         CrossInstanceSynchronizer target = messages;
         if (target == null
                 || target.status().subscribers().stream()
@@ -103,10 +103,10 @@ public final class KeptDeadLetters {
         try {
             CompletionStage<MessageId> handled = target.publish(
                             letter.topic(),
-                            Envelope.again(request, letter.payload()),
+                            Envelope.redelivery(request, letter.payload()),
                             PublishOptions.defaults()
                                     .withGuarantee(Guarantee.HANDLED)
-                                    .withConfirmWithin(UNTIL_HANDLED))
+                                    .withConfirmWithin(CONFIRM_TIMEOUT))
                     .whenComplete((id, failure) -> requests.remove(request));
             synchronized (letters) {
                 letters.remove(letter);
@@ -122,13 +122,13 @@ public final class KeptDeadLetters {
         messages = synchronizer;
     }
 
-    boolean hasAsked(String request, String subscriber) {
+    boolean hasRequested(String request, String subscriber) {
         return subscriber.equals(requests.get(request));
     }
 
     void keep(DeadLetter letter) {
         synchronized (letters) {
-            if (letters.size() == most) {
+            if (letters.size() == capacity) {
                 letters.remove();
             }
             letters.add(letter);

@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
 final class KnownProcesses {
 
     /** The number of departed processes that are remembered in order to recognize their late messages. */
-    private static final int MOST_OVER = 4_096;
+    private static final int MAX_DEPARTED = 4_096;
 
     /** The maximum total size of all names in bytes, so that a digest with all of them fits into one message. */
-    private static final int LONGEST_NAMES = 24 << 10;
+    private static final int MAX_NAME_BYTES = 24 << 10;
 
     final ProcessId self;
     final SenderLog own;
@@ -31,12 +31,12 @@ final class KnownProcesses {
     private final Map<ProcessId, SenderLog> logsByHash = new HashMap<>();
 
     /** The number of the last message of each departed process. All processes have handled it. */
-    private final Map<ProcessId, Long> over = new LinkedHashMap<>() {
+    private final Map<ProcessId, Long> departed = new LinkedHashMap<>() {
         private static final long serialVersionUID = 1;
 
         @Override
         protected boolean removeEldestEntry(Map.Entry<ProcessId, Long> eldest) {
-            return size() > MOST_OVER;
+            return size() > MAX_DEPARTED;
         }
     };
 
@@ -49,7 +49,7 @@ final class KnownProcesses {
     private @Nullable SenderLog lastLog;
 
     private boolean areAllBehind;
-    private long changes;
+    private long linkChangeCount;
 
     KnownProcesses(ProcessId self) {
         this.self = self;
@@ -79,18 +79,18 @@ final class KnownProcesses {
      * departed sender resumes after its last message.
      */
     @Nullable
-    SenderLog logOf(ProcessId sender) {
+    SenderLog getOrCreateLog(ProcessId sender) {
         SenderLog known = log(sender);
         if (known != null) {
             return known;
         }
         int bytes = 3 * sender.nodeId().length();
-        if (logs.size() >= SyncMessage.MOST_PROCESSES || nameBytes + bytes > LONGEST_NAMES) {
+        if (logs.size() >= SyncMessage.MAX_PROCESSES || nameBytes + bytes > MAX_NAME_BYTES) {
             return null;
         }
         nameBytes += bytes;
         SenderLog log = new SenderLog(sender);
-        Long last = over.remove(sender);
+        Long last = departed.remove(sender);
         if (last != null) {
             log.beginAfter(last);
         }
@@ -104,36 +104,36 @@ final class KnownProcesses {
      * Returns the number of a departed process's last message, or null if the process is not known to have departed.
      */
     @Nullable
-    Long lastOf(ProcessId sender) {
-        return log(sender) != null ? null : over.get(sender);
+    Long lastMessageOfDeparted(ProcessId sender) {
+        return log(sender) != null ? null : departed.get(sender);
     }
 
-    Map<ProcessId, Long> over() {
-        return new TreeMap<>(over);
+    Map<ProcessId, Long> departed() {
+        return new TreeMap<>(departed);
     }
 
     /**
      * Records a departure reported by other processes. Returns false if this process still has messages from that
      * sender to handle.
      */
-    boolean isOver(ProcessId sender, long last) {
+    boolean recordDeparture(ProcessId sender, long last) {
         boolean isDeparted = !logs.containsKey(sender);
         if (isDeparted) {
-            over.merge(sender, last, Math::max);
+            departed.merge(sender, last, Math::max);
         }
         return isDeparted;
     }
 
     /** Removes a sender that has left and whose messages all processes have handled. */
-    void end(SenderLog log) {
+    void markDeparted(SenderLog log) {
         logs.remove(log.sender);
         logsByHash.remove(log.sender);
         lastSender = null;
         nameBytes -= 3 * log.sender.nodeId().length();
-        over.put(log.sender, log.delivered());
+        departed.put(log.sender, log.delivered());
         logs.values().forEach(other -> other.without(log.name));
         remotes.values().forEach(remote -> {
-            remote.over.add(log.sender);
+            remote.departed.add(log.sender);
             remote.forgotten.remove(log.sender);
         });
     }
@@ -143,7 +143,7 @@ final class KnownProcesses {
     /** Returns the number up to which all of the sender's messages were delivered locally. */
     long delivered(ProcessId sender) {
         SenderLog log = log(sender);
-        return log != null ? log.delivered() : over.getOrDefault(sender, 0L);
+        return log != null ? log.delivered() : departed.getOrDefault(sender, 0L);
     }
 
     /**
@@ -188,19 +188,19 @@ final class KnownProcesses {
      * Returns, for each sender, the last message that a process joining now does not need. The result is causally
      * closed: it includes every message that happened before those messages.
      */
-    Map<ProcessId, Long> beginning() {
-        boolean isAllKept = logs.values().stream().allMatch(log -> log.gone() == log.forgotten());
-        Map<ProcessId, Long> beginning = numbers(isAllKept ? SenderLog::forgotten : SenderLog::handled);
+    Map<ProcessId, Long> startingPoint() {
+        boolean isAllRetained = logs.values().stream().allMatch(log -> log.discarded() == log.forgotten());
+        Map<ProcessId, Long> startingPoint = numbers(isAllRetained ? SenderLog::forgotten : SenderLog::handled);
         beforeSkipped.keySet().retainAll(logs.keySet());
-        beforeSkipped.forEach((sender, last) -> beginning.merge(sender, last, Math::max));
-        return beginning;
+        beforeSkipped.forEach((sender, last) -> startingPoint.merge(sender, last, Math::max));
+        return startingPoint;
     }
 
     /**
      * Records that this process has skipped messages. Processes that join later do not receive the messages that
      * happened before them either.
      */
-    void hasSkipped() {
+    void recordSkip() {
         beforeSkipped.putAll(numbers(SenderLog::delivered));
     }
 
@@ -208,7 +208,7 @@ final class KnownProcesses {
      * Records messages that the sender's skipped messages may have depended on, so that the clocks of its later
      * messages include them.
      */
-    void mayKnow(ProcessId sender, Map<ProcessId, Long> messages) {
+    void includeDependencies(ProcessId sender, Map<ProcessId, Long> messages) {
         SenderLog log = log(sender);
         if (log != null) {
             messages.forEach((other, last) -> log.include(other.toString(), last));
@@ -218,7 +218,7 @@ final class KnownProcesses {
     /** Records that subscribers have restored state that includes these messages. */
     void takeOver(Map<ProcessId, Long> reached) {
         reached.forEach((sender, last) -> {
-            if (logOf(sender) != null) {
+            if (getOrCreateLog(sender) != null) {
                 ahead.merge(sender, last, Math::max);
             }
         });
@@ -256,7 +256,7 @@ final class KnownProcesses {
     // ---- progress of all processes
 
     /** Records that there is a new message for all processes to handle. */
-    void hasNewMessage(long now) {
+    void onNewMessage(long now) {
         if (!areAllBehind) {
             areAllBehind = true;
             remotes.values().forEach(remote -> remote.behindSince = Math.min(remote.behindSince, now));
@@ -264,26 +264,26 @@ final class KnownProcesses {
     }
 
     /** Called when a process has linked or sent a digest. */
-    void hasChanged() {
+    void onRemoteChanged() {
         areAllBehind = false;
     }
 
     /** Called when a process has linked or joined, or has lost its link to another process. */
-    void mayLackLinks() {
-        changes++;
+    void onLinksChanged() {
+        linkChangeCount++;
     }
 
     /**
      * Whether every participating process has a link to this sender, so that its messages do not need to be relayed.
      */
     boolean reachesAll(SenderLog log) {
-        if (log.reachedAllAt != changes) {
+        if (log.reachedAllAt != linkChangeCount) {
             for (RemoteProcess to : remotes.values()) {
                 if (to.lacksLinkTo(log.sender)) {
                     return false;
                 }
             }
-            log.reachedAllAt = changes;
+            log.reachedAllAt = linkChangeCount;
         }
         return true;
     }
@@ -292,21 +292,21 @@ final class KnownProcesses {
      * Whether the digest of every tracked process contains all senders. If a process does not know a sender, its later
      * messages would be discarded before that sender's causally earlier messages.
      */
-    boolean allSpeakOfAll() {
+    boolean allDigestsCoverAllSenders() {
         for (RemoteProcess remote : remotes.values()) {
-            if (!speaksOfAll(remote)) {
+            if (!digestCoversAllSenders(remote)) {
                 return false;
             }
         }
         return true;
     }
 
-    boolean speaksOfAll(RemoteProcess remote) {
-        if (!remote.counts()) {
+    boolean digestCoversAllSenders(RemoteProcess remote) {
+        if (!remote.isTracked()) {
             return true;
         }
         for (SenderLog log : logs.values()) {
-            if (log.delivered() > 0 && !remote.speaksOf(log.sender)) {
+            if (log.delivered() > 0 && !remote.digestContains(log.sender)) {
                 return false;
             }
         }
@@ -314,20 +314,20 @@ final class KnownProcesses {
     }
 
     /** Returns the processes without a link to {@code other}. This process reports their progress to {@code other}. */
-    List<RemoteProcess> unheardBy(RemoteProcess other) {
-        List<RemoteProcess> unheard = new ArrayList<>();
+    List<RemoteProcess> notLinkedTo(RemoteProcess other) {
+        List<RemoteProcess> unlinked = new ArrayList<>();
         for (RemoteProcess remote : remotes.values()) {
-            if (remote != other && remote.counts() && !remote.isLinkedTo(other.process)) {
-                unheard.add(remote);
+            if (remote != other && remote.isTracked() && !remote.isLinkedTo(other.process)) {
+                unlinked.add(remote);
             }
         }
-        return unheard;
+        return unlinked;
     }
 
     /** Whether messages are retained for a process that has stopped. */
-    boolean keepsForStopped() {
+    boolean retainsForStopped() {
         for (RemoteProcess remote : remotes.values()) {
-            if (remote.isStopped && remote.counts()) {
+            if (remote.isStopped && remote.isTracked()) {
                 return true;
             }
         }
@@ -336,13 +336,13 @@ final class KnownProcesses {
 
     /** Returns the number up to which messages were delivered by every tracked process that has not stopped. */
     long deliveredByAll(SenderLog log) {
-        long least = log.delivered();
+        long min = log.delivered();
         for (RemoteProcess remote : remotes.values()) {
-            if (remote.confirms()) {
-                least = Math.min(least, remote.progress(log.sender).deliveredAround());
+            if (remote.mustConfirm()) {
+                min = Math.min(min, remote.progress(log.sender).minDelivered());
             }
         }
-        return least;
+        return min;
     }
 
     /** Returns the number up to which messages were handled by every tracked process. */
@@ -350,20 +350,20 @@ final class KnownProcesses {
         RemoteProcess slowest = log.slowest;
         if (log != own
                 && slowest != null
-                && slowest.counts()
-                && slowest.progress(log.sender).handledAround() <= log.forgotten()) {
+                && slowest.isTracked()
+                && slowest.progress(log.sender).minHandled() <= log.forgotten()) {
             // Avoids scanning all processes for each message
             return log.forgotten();
         }
-        long least = log.handled();
+        long min = log.handled();
         for (RemoteProcess remote : remotes.values()) {
-            long its = remote.progress(log.sender).handledAround();
-            if (remote.counts() && its <= least) {
-                least = its;
+            long remoteProgress = remote.progress(log.sender).minHandled();
+            if (remote.isTracked() && remoteProgress <= min) {
+                min = remoteProgress;
                 log.slowest = remote;
             }
         }
-        return least;
+        return min;
     }
 
     /**
@@ -371,28 +371,28 @@ final class KnownProcesses {
      * stopped.
      */
     long handledByRunning() {
-        long least = own.handled();
+        long min = own.handled();
         for (RemoteProcess remote : remotes.values()) {
-            if (remote.confirms()) {
-                least = Math.min(least, remote.confirmed(self));
+            if (remote.mustConfirm()) {
+                min = Math.min(min, remote.confirmed(self));
             }
         }
-        return least;
+        return min;
     }
 
     /** Returns the number up to which this process's messages were handled locally and by all responsive processes. */
-    long handledByAwake(long now) {
-        long least = own.handled();
+    long handledByResponsive(long now) {
+        long min = own.handled();
         for (RemoteProcess remote : remotes.values()) {
-            if (remote.counts() && remote.isAwake(now)) {
-                least = Math.min(least, remote.progress(self).handled());
+            if (remote.isTracked() && remote.isResponsive(now)) {
+                min = Math.min(min, remote.progress(self).handled());
             }
         }
-        return least;
+        return min;
     }
 
     /** Whether the guarantee is satisfied for this process's messages up to the given number. */
-    boolean isTrue(Guarantee guarantee, long number) {
+    boolean isSatisfied(Guarantee guarantee, long number) {
         return switch (guarantee) {
             case ACCEPTED -> true;
             case DELIVERED -> deliveredByAll(own) >= number;
@@ -403,7 +403,7 @@ final class KnownProcesses {
     /** Returns the processes that have not confirmed handling this process's messages up to the given number. */
     List<ProcessId> behind(long number) {
         return remotes.values().stream()
-                .filter(remote -> remote.confirms() && remote.confirmed(self) < number)
+                .filter(remote -> remote.mustConfirm() && remote.confirmed(self) < number)
                 .map(remote -> remote.process)
                 .toList();
     }
@@ -411,16 +411,16 @@ final class KnownProcesses {
     /**
      * Returns the progress for one sender's messages, for the digest sent to a process.
      *
-     * @param unheard see {@link #unheardBy}
-     * @param allSpeakOfAll if false, the digest confirms only the messages that all processes have handled
+     * @param unlinked see {@link #notLinkedTo}
+     * @param allDigestsCoverAllSenders if false, the digest confirms only the messages that all processes have handled
      */
-    Progress progress(SenderLog log, RemoteProcess to, List<RemoteProcess> unheard, boolean allSpeakOfAll) {
+    Progress progress(SenderLog log, RemoteProcess to, List<RemoteProcess> unlinked, boolean allDigestsCoverAllSenders) {
         long deliveredAround = log.delivered();
-        long handledAround = allSpeakOfAll ? log.handled() : log.forgotten();
-        for (RemoteProcess remote : unheard) {
-            Progress its = remote.progress(log.sender);
-            deliveredAround = remote.isStopped ? deliveredAround : Math.min(deliveredAround, its.delivered());
-            handledAround = allSpeakOfAll ? Math.min(handledAround, its.handled()) : handledAround;
+        long handledAround = allDigestsCoverAllSenders ? log.handled() : log.forgotten();
+        for (RemoteProcess remote : unlinked) {
+            Progress remoteProgress = remote.progress(log.sender);
+            deliveredAround = remote.isStopped ? deliveredAround : Math.min(deliveredAround, remoteProgress.delivered());
+            handledAround = allDigestsCoverAllSenders ? Math.min(handledAround, remoteProgress.handled()) : handledAround;
         }
         // The messages of departed senders count as handled, so causally earlier messages must count as handled too
         handledAround = Math.max(handledAround, log.forgotten());

@@ -12,13 +12,13 @@ import org.jspecify.annotations.Nullable;
 /** Decides which processes to wait for, and which have left permanently. */
 final class Membership {
 
-    private static final long LOOKS = 1_000_000_000;
-    private static final long LOOKS_FOR_ROOM = LOOKS / 4;
+    private static final long CHECK_INTERVAL = 1_000_000_000;
+    private static final long FULL_WINDOW_CHECK_INTERVAL = CHECK_INTERVAL / 4;
 
     private final KnownProcesses processes;
     private final MessageSettings settings;
     private final Outlet outlet;
-    private long lookAt = Alarm.NEVER;
+    private long nextCheckAt = Alarm.NEVER;
 
     /**
      * The time since which the same message has blocked the window. A process that was idle before that time is not
@@ -26,7 +26,7 @@ final class Membership {
      */
     private long fullSince = Alarm.NEVER;
 
-    private long forgottenThen;
+    private long forgottenAtLastCheck;
 
     Membership(KnownProcesses processes, MessageSettings settings, Outlet outlet) {
         this.processes = processes;
@@ -35,23 +35,23 @@ final class Membership {
     }
 
     /** Schedules an early check because the publish window is full, possibly due to a stalled process. */
-    void lookForRoom(long now) {
-        lookAt = Math.min(lookAt, now + LOOKS_FOR_ROOM);
-        outlet.wakeBy(lookAt);
+    void scheduleCapacityCheck(long now) {
+        nextCheckAt = Math.min(nextCheckAt, now + FULL_WINDOW_CHECK_INTERVAL);
+        outlet.wakeBy(nextCheckAt);
     }
 
     /** Schedules a check because a process may be about to depart. */
-    void lookSoon(long now) {
-        if (lookAt == Alarm.NEVER) {
-            lookAt = now + LOOKS;
+    void scheduleCheck(long now) {
+        if (nextCheckAt == Alarm.NEVER) {
+            nextCheckAt = now + CHECK_INTERVAL;
         }
-        outlet.wakeBy(lookAt);
+        outlet.wakeBy(nextCheckAt);
     }
 
     /** Called when a later process with the same node id has joined. */
-    void replaced(ProcessId by) {
+    void replaced(ProcessId successor) {
         for (RemoteProcess each : List.copyOf(processes.remotes.values())) {
-            if (each.process.nodeId().equals(by.nodeId()) && each.process.incarnation() < by.incarnation()) {
+            if (each.process.nodeId().equals(successor.nodeId()) && each.process.incarnation() < successor.incarnation()) {
                 leave(each, Reason.REPLACED);
             }
         }
@@ -68,12 +68,12 @@ final class Membership {
 
     /** Stops waiting for the process. */
     void leave(RemoteProcess remote, Reason reason) {
-        if (remote.waitedFor && remote.counts()) {
+        if (remote.waitedFor && remote.isTracked()) {
             long first = remote.progress(processes.self).handled() + 1;
             long last = processes.own.known();
             MemberLeft left =
                     new MemberLeft(remote.process, reason, first <= last ? first : 0, first <= last ? last : 0);
-            outlet.tell(observer -> observer.left(left));
+            outlet.notifyObservers(observer -> observer.left(left));
         }
         remote.waitedFor = false;
         if (reason != Reason.BEHIND) {
@@ -88,63 +88,63 @@ final class Membership {
      * @param isFull whether the window has no capacity for a pending message
      */
     boolean tick(boolean isFull, long now) {
-        if (lookAt > now) {
-            outlet.wakeBy(lookAt);
+        if (nextCheckAt > now) {
+            outlet.wakeBy(nextCheckAt);
             return false;
         }
-        boolean stoodStill = now - lookAt > LOOKS_FOR_ROOM;
-        lookAt = Alarm.NEVER;
-        if (stoodStill) {
+        boolean wasPaused = now - nextCheckAt > FULL_WINDOW_CHECK_INTERVAL;
+        nextCheckAt = Alarm.NEVER;
+        if (wasPaused) {
             // This process was paused, so read pending input before treating other processes as unresponsive
-            lookForRoom(now);
+            scheduleCapacityCheck(now);
             return false;
         }
         if (!isFull) {
             fullSince = Alarm.NEVER;
-        } else if (fullSince == Alarm.NEVER || forgottenThen != processes.own.forgotten()) {
+        } else if (fullSince == Alarm.NEVER || forgottenAtLastCheck != processes.own.forgotten()) {
             fullSince = now;
         }
-        forgottenThen = processes.own.forgotten();
+        forgottenAtLastCheck = processes.own.forgotten();
         // Messages for stalled processes do not count toward the window, but they are retained and may exceed the limit
-        boolean isKeptTooMuch = isFull && processes.own.known() - processes.handledByAwake(now) < settings.window();
+        boolean isRetainingTooMuch = isFull && processes.own.known() - processes.handledByResponsive(now) < settings.window();
         boolean hasChanged = false;
         for (RemoteProcess remote : List.copyOf(processes.remotes.values())) {
-            Reason reason = whyNotToWait(remote, isFull, isKeptTooMuch, now);
+            Reason reason = evictionReason(remote, isFull, isRetainingTooMuch, now);
             if (reason != null) {
                 leave(remote, reason);
                 hasChanged = true;
             }
         }
         for (SenderLog log : List.copyOf(processes.logs.values())) {
-            hasChanged |= look(log, now);
+            hasChanged |= checkDeparture(log, now);
         }
-        boolean isCalm = !isFull
+        boolean isStable = !isFull
                 && processes.remotes.values().stream().allMatch(remote -> remote.linked)
                 && processes.logs.values().stream().allMatch(log -> log.goneSince == Alarm.NEVER);
-        if (!isCalm) {
-            lookSoon(now);
+        if (!isStable) {
+            scheduleCheck(now);
         }
         return hasChanged;
     }
 
-    private @Nullable Reason whyNotToWait(RemoteProcess remote, boolean isFull, boolean isKeptTooMuch, long now) {
-        long patience = settings.patience().toNanos();
+    private @Nullable Reason evictionReason(RemoteProcess remote, boolean isFull, boolean isRetainingTooMuch, long now) {
+        long timeout = settings.patience().toNanos();
         if (!remote.linked) {
-            long longestSilence = isKeptTooMuch ? Math.min(patience, RemoteProcess.SILENCE) : patience;
+            long maxUnlinkedTime = isRetainingTooMuch ? Math.min(timeout, RemoteProcess.STALL_TIMEOUT) : timeout;
             Reason reason = remote.isStopped ? Reason.GOODBYE : Reason.SILENT;
-            return now - remote.unlinkedAt < longestSilence ? null : reason;
+            return now - remote.unlinkedAt < maxUnlinkedTime ? null : reason;
         }
-        boolean isBehind = Math.max(remote.lastProgressAt, fullSince) <= now - patience;
+        boolean isBehind = Math.max(remote.lastProgressAt, fullSince) <= now - timeout;
         return isFull
                         && remote.waitedFor
                         && remote.progress(processes.self).handled() < processes.own.known()
-                        && (isBehind || isKeptTooMuch && remote.isStill(now))
+                        && (isBehind || isRetainingTooMuch && remote.isStalled(now))
                 ? Reason.BEHIND
                 : null;
     }
 
     /** Returns whether the sender has departed. */
-    private boolean look(SenderLog log, long now) {
+    private boolean checkDeparture(SenderLog log, long now) {
         if (log == processes.own || !isGone(log.sender)) {
             log.goneSince = Alarm.NEVER;
             return false;
@@ -156,17 +156,17 @@ final class Membership {
         // A process is forgotten only after all processes have handled its messages, however long that takes
         if (log.forgotten() == log.delivered() && known == log.delivered()) {
             if (processes.ahead().containsKey(log.sender)) {
-                skipWhatIsAhead();
+                skipRestoredMessages();
             }
-            processes.end(log);
-            outlet.over(log.sender);
+            processes.markDeparted(log);
+            outlet.departed(log.sender);
             return true;
         }
         if (known > log.delivered()
                 && now - log.goneSince >= settings.patience().toNanos()
                 && processes.remotes.values().stream()
                         .noneMatch(each -> each.progress(log.sender).delivered() > log.delivered())) {
-            skipped(log, known, false);
+            notifySkipped(log, known, false);
             log.dropEarly();
         }
         return false;
@@ -182,20 +182,20 @@ final class Membership {
      * Skips all messages included in the subscribers' restored state, because some of them are lost. Otherwise, the
      * rest would be delivered without their causal predecessors.
      */
-    void skipWhatIsAhead() {
+    void skipRestoredMessages() {
         Map.copyOf(processes.ahead()).forEach((sender, last) -> {
             SenderLog log = processes.log(sender);
             if (log != null) {
-                skipped(log, last, true);
+                notifySkipped(log, last, true);
                 log.beginAfter(last);
             }
         });
-        processes.hasSkipped();
+        processes.recordSkip();
         outlet.barrier();
     }
 
-    private void skipped(SenderLog log, long last, boolean handledByOthers) {
+    private void notifySkipped(SenderLog log, long last, boolean handledByOthers) {
         MessagesSkipped event = new MessagesSkipped(log.sender, log.delivered() + 1, last, handledByOthers);
-        outlet.tell(observer -> observer.skipped(event));
+        outlet.notifyObservers(observer -> observer.skipped(event));
     }
 }

@@ -13,27 +13,27 @@ import org.jspecify.annotations.Nullable;
  */
 final class MessageBuffer {
 
-    private static final int SMALLEST = 16;
+    private static final int INITIAL_CAPACITY = 16;
 
     /** A larger array is released when it becomes empty. */
-    private static final int MOST_IDLE = 1_024;
+    private static final int MAX_IDLE_CAPACITY = 1_024;
 
-    private @Nullable Published[] places = new Published[SMALLEST];
+    private @Nullable Published[] slots = new Published[INITIAL_CAPACITY];
     private int size;
 
     @Nullable
     Published get(long number) {
-        Published message = places[place(number)];
+        Published message = slots[slotOf(number)];
         return message != null && message.id().number() == number ? message : null;
     }
 
     /** Adds a message, replacing any message with the same number. */
     void add(Published message) {
         Object unused = remove(message.id().number());
-        while (places[place(message.id().number())] != null) {
+        while (slots[slotOf(message.id().number())] != null) {
             grow();
         }
-        places[place(message.id().number())] = message;
+        slots[slotOf(message.id().number())] = message;
         size++;
     }
 
@@ -42,10 +42,10 @@ final class MessageBuffer {
     Published remove(long number) {
         Published message = get(number);
         if (message != null) {
-            places[place(number)] = null;
+            slots[slotOf(number)] = null;
             size--;
-            if (size == 0 && places.length > MOST_IDLE) {
-                places = new Published[SMALLEST];
+            if (size == 0 && slots.length > MAX_IDLE_CAPACITY) {
+                slots = new Published[INITIAL_CAPACITY];
             }
         }
         return message;
@@ -54,7 +54,7 @@ final class MessageBuffer {
     /** Returns the messages whose numbers match the predicate, in order. */
     List<Published> all(LongPredicate numbers) {
         List<Published> found = new ArrayList<>();
-        for (Published message : places) {
+        for (Published message : slots) {
             if (message != null && numbers.test(message.id().number())) {
                 found.add(message);
             }
@@ -63,17 +63,17 @@ final class MessageBuffer {
         return found;
     }
 
-    private int place(long number) {
-        return (int) number & places.length - 1;
+    private int slotOf(long number) {
+        return (int) number & slots.length - 1;
     }
 
     private void grow() {
-        @Nullable Published[] before = places;
-        places = new Published[2 * before.length];
-        for (Published message : before) {
+        @Nullable Published[] oldSlots = slots;
+        slots = new Published[2 * oldSlots.length];
+        for (Published message : oldSlots) {
             if (message != null) {
                 // Doubling the length cannot cause two messages to share a slot
-                places[place(message.id().number())] = message;
+                slots[slotOf(message.id().number())] = message;
             }
         }
     }

@@ -28,20 +28,20 @@ final class MessageLog implements MessageObserver {
     }
 
     @Override
-    public void handled(String subscriber, MessageId id, Duration took) {
+    public void handled(String subscriber, MessageId id, Duration duration) {
         if (log.isDebugEnabled()) {
-            log.debug("{} handled {} in {}", subscriber, id, took);
+            log.debug("{} handled {} in {}", subscriber, id, duration);
         }
     }
 
     @Override
-    public void failed(String subscriber, MessageId id, int attempt, Duration took, Throwable cause) {
-        log.warn("{} failed to handle {} (attempt {}, after {})", subscriber, id, attempt, took, cause);
+    public void failed(String subscriber, MessageId id, int attempt, Duration duration, Throwable cause) {
+        log.warn("{} failed to handle {} (attempt {}, after {})", subscriber, id, attempt, duration, cause);
     }
 
     @Override
     public void deadLetter(DeadLetter letter) {
-        String why = letter.attempts() == 0
+        String reason = letter.attempts() == 0
                 ? "its payload cannot be read as the type that the subscriber declared"
                 : "its handler failed " + letter.attempts() + " times";
         log.error(
@@ -49,7 +49,7 @@ final class MessageLog implements MessageObserver {
                 letter.subscriber(),
                 letter.id(),
                 letter.topic(),
-                why,
+                reason,
                 letter.cause());
     }
 
@@ -70,7 +70,7 @@ final class MessageLog implements MessageObserver {
 
     @Override
     public void skipped(MessagesSkipped skipped) {
-        String why = skipped.handledByOthers()
+        String reason = skipped.handledByOthers()
                 ? "this instance was unreachable for too long, and the other instances no longer retain" + " them."
                 : "their sender is gone, and no other instance has them.";
         log.warn(
@@ -78,7 +78,7 @@ final class MessageLog implements MessageObserver {
                 skipped.first(),
                 skipped.last(),
                 skipped.sender(),
-                why);
+                reason);
     }
 
     @Override

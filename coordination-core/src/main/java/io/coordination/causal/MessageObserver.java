@@ -21,10 +21,10 @@ public interface MessageObserver {
     default void heldBack(MessageId id, MessageId waitsFor) {}
 
     /** A subscriber has handled a message. */
-    default void handled(String subscriber, MessageId id, Duration took) {}
+    default void handled(String subscriber, MessageId id, Duration duration) {}
 
     /** A handler has failed. Attempts are numbered from 1, and the handler is called again if any attempts remain. */
-    default void failed(String subscriber, MessageId id, int attempt, Duration took, Throwable cause) {}
+    default void failed(String subscriber, MessageId id, int attempt, Duration duration, Throwable cause) {}
 
     /** A subscriber has given up on a message. */
     default void deadLetter(DeadLetter letter) {}

@@ -17,7 +17,7 @@ record MessageReceiver(BiConsumer<ProcessId, List<SyncMessage>> receiver) implem
 
     @Override
     public void received(ProcessId from, Body body) throws MalformedMessageException {
-        receiver.accept(from, List.of(SyncReader.read(from, toKeep(body, body.length()))));
+        receiver.accept(from, List.of(SyncReader.read(from, compactIfNeeded(body, body.length()))));
     }
 
     @Override
@@ -29,7 +29,7 @@ record MessageReceiver(BiConsumer<ProcessId, List<SyncMessage>> receiver) implem
         }
         for (Body body : bodies) {
             try {
-                messages.add(SyncReader.read(from, toKeep(body, bytes)));
+                messages.add(SyncReader.read(from, compactIfNeeded(body, bytes)));
             } catch (MalformedMessageException e) {
                 malformed.accept(e);
             }
@@ -41,7 +41,7 @@ record MessageReceiver(BiConsumer<ProcessId, List<SyncMessage>> receiver) implem
      * A message retains the whole array in which it arrived, so it is copied unless the messages in that array fill
      * most of it.
      */
-    private static Body toKeep(Body body, int bytesOfAll) {
-        return 4L * bytesOfAll >= 3L * body.array().length ? body : Body.of(body.bytes());
+    private static Body compactIfNeeded(Body body, int totalBytes) {
+        return 4L * totalBytes >= 3L * body.array().length ? body : Body.of(body.bytes());
     }
 }

@@ -20,13 +20,13 @@ public record MessageSettings(int window, long unhandledBytes, long bufferedByte
     public static final int LARGEST_WINDOW = 1 << 20;
 
     /** The maximum size of a payload, in bytes. */
-    public static final int LARGEST_PAYLOAD = SyncMessage.LARGEST_PAYLOAD;
+    public static final int LARGEST_PAYLOAD = SyncMessage.MAX_PAYLOAD_BYTES;
 
     /**
      * The factor by which the limits may be exceeded for messages published by handlers and messages retained for a
      * stalled process.
      */
-    static final int RESERVE = 16;
+    static final int RESERVE_FACTOR = 16;
 
     private static final MessageSettings DEFAULTS =
             new MessageSettings(1_024, 16 << 20, 16 << 20, Duration.ofSeconds(30));
@@ -36,8 +36,8 @@ public record MessageSettings(int window, long unhandledBytes, long bufferedByte
             throw new IllegalArgumentException(
                     "window must be from " + SMALLEST_WINDOW + " to " + LARGEST_WINDOW + ", but was " + window + ".");
         }
-        requireRoom(unhandledBytes, "unhandledBytes");
-        requireRoom(bufferedBytes, "bufferedBytes");
+        requireAtLeastOnePayload(unhandledBytes, "unhandledBytes");
+        requireAtLeastOnePayload(bufferedBytes, "bufferedBytes");
         if (Objects.requireNonNull(patience, "patience").compareTo(Duration.ofSeconds(1)) < 0) {
             throw new IllegalArgumentException("patience must be at least 1 s, but was " + patience + ".");
         }
@@ -64,7 +64,7 @@ public record MessageSettings(int window, long unhandledBytes, long bufferedByte
         return new MessageSettings(window, unhandledBytes, bufferedBytes, value);
     }
 
-    private static void requireRoom(long bytes, String name) {
+    private static void requireAtLeastOnePayload(long bytes, String name) {
         if (bytes < LARGEST_PAYLOAD) {
             throw new IllegalArgumentException(
                     name + " must be at least " + LARGEST_PAYLOAD + ", the maximum size of a message, but was " + bytes + ".");

@@ -52,7 +52,7 @@ public interface Outbox {
     /**
      * {@return the first messages of a process: messages with an id in id order, followed by the rest in write order}
      */
-    List<Row> first(ProcessId owner, int most);
+    List<Row> first(ProcessId owner, int limit);
 
     /**
      * A message in the outbox.

@@ -33,9 +33,9 @@ interface Outlet {
     int deliver(UnhandledMessage message);
 
     /**
-     * Requests the subscribers' state after all messages delivered so far, and then calls {@link CutRequests#taken}.
+     * Requests the subscribers' state after all messages delivered so far, and then calls {@link CutRequests#onCutTaken}.
      */
-    void takeCut(ProcessId asker, long attempt, Cut cut);
+    void takeCut(ProcessId requester, long attempt, Cut cut);
 
     /**
      * Passes another process's state to the subscribers, after all messages delivered so far.
@@ -55,11 +55,11 @@ interface Outlet {
     void confirmed(Guarantee guarantee, long number);
 
     /** Reports that a process has left permanently and that all processes have handled its messages. */
-    void over(ProcessId process);
+    void departed(ProcessId process);
 
-    void tell(Consumer<MessageObserver> news);
+    void notifyObservers(Consumer<MessageObserver> event);
 
     default void drop(DropReason reason) {
-        tell(observer -> observer.dropped(reason));
+        notifyObservers(observer -> observer.dropped(reason));
     }
 }

@@ -49,10 +49,10 @@ public interface PayloadCodec {
     }
 
     /** {@return a test for payloads that are not of the declared type, but of another type used in the same topic} */
-    default Predicate<Body> otherKinds(Type declared, List<Type> ofTopic) {
-        List<Type> unread = List.of(Body.class, Envelope.class);
-        return ofTopic.stream()
-                .filter(other -> !other.equals(declared) && !unread.contains(other) && !unread.contains(declared))
+    default Predicate<Body> otherKinds(Type declared, List<Type> topicTypes) {
+        List<Type> rawTypes = List.of(Body.class, Envelope.class);
+        return topicTypes.stream()
+                .filter(other -> !other.equals(declared) && !rawTypes.contains(other) && !rawTypes.contains(declared))
                 .map(other -> otherKind(declared, other))
                 .filter(Objects::nonNull)
                 .reduce(Predicate::or)

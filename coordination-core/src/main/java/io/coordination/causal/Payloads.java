@@ -10,17 +10,17 @@ import java.lang.reflect.Type;
  */
 record Payloads(PayloadCodec codec, Refusals refusals) {
 
-    Body write(String topic, Object payload, int mostBytes) {
+    Body write(String topic, Object payload, int maxBytes) {
         byte[] bytes;
         try {
             Topics.require(topic);
             bytes = write(payload);
-        } catch (Exception | LinkageError | StackOverflowError unwritable) {
-            throw refusals.of(topic, Reason.INVALID, "It cannot be serialized: " + unwritable.getMessage(), unwritable);
+        } catch (Exception | LinkageError | StackOverflowError failure) {
+            throw refusals.of(topic, Reason.INVALID, "It cannot be serialized: " + failure.getMessage(), failure);
         }
-        if (bytes.length > mostBytes) {
-            String why = "It has " + bytes.length + " bytes, but the maximum is " + mostBytes + ". Publish a reference to the data instead of the data itself.";
-            throw refusals.of(topic, Reason.TOO_LARGE, why, null);
+        if (bytes.length > maxBytes) {
+            String detail = "It has " + bytes.length + " bytes, but the maximum is " + maxBytes + ". Publish a reference to the data instead of the data itself.";
+            throw refusals.of(topic, Reason.TOO_LARGE, detail, null);
         }
         return Body.of(bytes);
     }

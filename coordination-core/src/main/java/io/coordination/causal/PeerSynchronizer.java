@@ -26,13 +26,13 @@ import org.jspecify.annotations.Nullable;
 final class PeerSynchronizer implements CrossInstanceSynchronizer {
 
     /** The shutdown timeout for messages that need no confirmation, such as the last report of a connection. */
-    private static final Duration BRIEF_FAREWELL = Duration.ofMillis(250);
+    private static final Duration SHORT_SHUTDOWN_TIMEOUT = Duration.ofMillis(250);
 
     private final @Nullable Channel channel;
     private final Observers<MessageObserver> observers;
     private final Refusals refusals;
     private final Payloads payloads;
-    private final Duration farewell;
+    private final Duration shutdownTimeout;
     private final Stepper stepper;
     private final AtomicBoolean isClosed = new AtomicBoolean();
 
@@ -48,9 +48,9 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
         observers = from.allObservers();
         refusals = new Refusals(observers);
         payloads = new Payloads(from.codec, refusals);
-        farewell = from.farewell;
+        shutdownTimeout = from.farewell;
         stepper = new Stepper(from.time, from.scheduler, this::settle);
-        HandlerCall call = new HandlerCall(payloads, from.deadLetters, from.kept, observers, from.time);
+        HandlerCall call = new HandlerCall(payloads, from.deadLetters, from.keptDeadLetters, observers, from.time);
         effects = new EffectRunner(from.self, from.settings, channel, from.workers(), call, stepper);
         broadcast = effects.broadcast;
         publications = effects.publications;
@@ -66,10 +66,10 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
 
     @Override
     public CompletionStage<MessageId> publish(String topic, Object payload, PublishOptions options) {
-        Body body = payloads.write(topic, payload, SyncMessage.LARGEST_PAYLOAD);
+        Body body = payloads.write(topic, payload, SyncMessage.MAX_PAYLOAD_BYTES);
         boolean isInHandler = HandlerCall.isHandling();
         Publication publication = stepper.take(now -> publications.offer(topic, body, options, isInHandler, now));
-        if (publication.isKept) {
+        if (publication.isDeferred) {
             return publication.confirmed;
         }
         await(publication, options);
@@ -80,7 +80,7 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
     private void published(Publication publication) {
         MessageId id = publication.id();
         observers.tell(observer -> observer.published(publication.topic, id, publication.payload.length()));
-        if (publication.isKept && publication.isConfirmed) {
+        if (publication.isDeferred && publication.isConfirmed) {
             effects.complete(publication);
         }
     }
@@ -93,19 +93,19 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
         } catch (InterruptedException interrupted) {
             InterruptibleThread.interruptAgain();
             if (stepper.take(now -> publications.withdraw(publication))) {
-                String why = "The thread was interrupted while waiting for capacity.";
-                throw refusals.of(publication.topic, Reason.NO_ROOM, why, interrupted);
+                String detail = "The thread was interrupted while waiting for capacity.";
+                throw refusals.of(publication.topic, Reason.NO_ROOM, detail, interrupted);
             }
-        } catch (ExecutionException impossible) {
-            throw new IllegalStateException(impossible);
+        } catch (ExecutionException unexpected) {
+            throw new IllegalStateException(unexpected);
         }
         Reason reason = publication.refused;
         if (reason != null) {
-            throw refusals.of(publication.topic, reason, whyRefused(reason, options), null);
+            throw refusals.of(publication.topic, reason, refusalDetail(reason, options), null);
         }
     }
 
-    private static String whyRefused(Reason reason, PublishOptions options) {
+    private static String refusalDetail(Reason reason, PublishOptions options) {
         return switch (reason) {
             case CLOSED -> "This instance is shutting down.";
             case NOT_JOINED ->
@@ -137,7 +137,7 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
      * Whether every running process has handled all of this process's messages. Stopped processes may be missing some.
      */
     boolean isHandledByRunning() {
-        return stepper.take(now -> broadcast.processes.isTrue(Guarantee.HANDLED, broadcast.processes.own.known()));
+        return stepper.take(now -> broadcast.processes.isSatisfied(Guarantee.HANDLED, broadcast.processes.own.known()));
     }
 
     // ---- lifecycle
@@ -170,42 +170,42 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
         if (isClosed.getAndSet(true)) {
             return;
         }
-        await(finish().toCompletableFuture(), farewell);
+        await(finish().toCompletableFuture(), shutdownTimeout);
         CompletableFuture<MessageId> delivered = stepper.take(now -> {
-            publications.close().forEach(this::giveUp);
+            publications.close().forEach(this::failDeferred);
             return publications.lastDelivered();
         });
         boolean isAwaited = stepper.take(now -> publications.awaitsDelivery());
-        Duration timeout = isAwaited || farewell.compareTo(BRIEF_FAREWELL) < 0 ? farewell : BRIEF_FAREWELL;
+        Duration timeout = isAwaited || shutdownTimeout.compareTo(SHORT_SHUTDOWN_TIMEOUT) < 0 ? shutdownTimeout : SHORT_SHUTDOWN_TIMEOUT;
         if (delivered != null && !await(delivered, timeout) && isAwaited) {
             observers.tell(MessageObserver::leftEarly);
         }
         stepper.act(now -> {
             // With an inbox, this instance needs its unhandled messages after a restart
             if (queues.inboxes().isEmpty()) {
-                broadcast.sayGoodbye();
+                broadcast.announceLeave();
             } else {
-                broadcast.sayStopped();
+                broadcast.announceStop();
             }
             broadcast.leave();
             isStarted = false;
             queues.interruptAll();
-            publications.late(Alarm.NEVER).forEach(each -> fail(each, "will not be confirmed: this instance is shutting down."));
+            publications.expired(Alarm.NEVER).forEach(each -> fail(each, "will not be confirmed: this instance is shutting down."));
         });
         stepper.close();
     }
 
-    private void giveUp(Publication kept) {
-        String why = "This instance is shutting down, and has not joined since it started.";
-        effects.onWorkersAfterwards(
-                () -> kept.confirmed.completeExceptionally(refusals.of(kept.topic, Reason.CLOSED, why, null)));
+    private void failDeferred(Publication deferred) {
+        String detail = "This instance is shutting down, and has not joined since it started.";
+        effects.runOnWorkerAfterStep(
+                () -> deferred.confirmed.completeExceptionally(refusals.of(deferred.topic, Reason.CLOSED, detail, null)));
     }
 
-    private static boolean await(CompletableFuture<?> end, Duration timeout) {
+    private static boolean await(CompletableFuture<?> future, Duration timeout) {
         try {
-            Object unused = end.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+            Object unused = future.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
             return true;
-        } catch (TimeoutException | ExecutionException late) {
+        } catch (TimeoutException | ExecutionException expired) {
             return false;
         } catch (InterruptedException interrupted) {
             InterruptibleThread.interruptAgain();
@@ -255,19 +255,19 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
             effects.wakeAt = Alarm.NEVER;
             broadcast.tick(channel != null && channel.isAlone(), now);
         }
-        for (Publication kept : publications.admit(now)) {
-            stepper.afterwards(() -> published(kept));
+        for (Publication deferred : publications.admit(now)) {
+            stepper.afterwards(() -> published(deferred));
         }
-        for (Publication late : publications.late(now)) {
-            String problem = "was published, but not confirmed in time by " + broadcast.processes.behind(late.id().number()) + ". It will still be sent to them. If this happens often, their handlers are slow or the" + " confirmation timeout is too short.";
-            fail(late, problem);
+        for (Publication expired : publications.expired(now)) {
+            String problem = "was published, but not confirmed in time by " + broadcast.processes.behind(expired.id().number()) + ". It will still be sent to them. If this happens often, their handlers are slow or the" + " confirmation timeout is too short.";
+            fail(expired, problem);
         }
         queues.tick(now);
         return Math.min(effects.wakeAt, Math.min(publications.due(), queues.due()));
     }
 
     private void fail(Publication publication, String problem) {
-        effects.onWorkersAfterwards(() ->
+        effects.runOnWorkerAfterStep(() ->
                 publication.confirmed.completeExceptionally(new NotConfirmedException(publication.id(), problem)));
     }
 }

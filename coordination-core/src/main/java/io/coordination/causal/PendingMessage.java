@@ -22,14 +22,14 @@ record PendingMessage(
         this(topic, payload, options, new CommitStage<>(), null);
     }
 
-    PendingMessage in(Row value) {
+    PendingMessage withRow(Row value) {
         return new PendingMessage(topic, payload, options, stage, value);
     }
 
     /** Returns a copy with the id that the message has in the outbox. */
     PendingMessage claimed(MessageId id) {
-        Row before = Objects.requireNonNull(row);
-        Row claimed = new Row(before.key(), before.owner(), id, topic, payload);
+        Row current = Objects.requireNonNull(row);
+        Row claimed = new Row(current.key(), current.owner(), id, topic, payload);
         return new PendingMessage(topic, Envelope.durable(id, payload), options, stage, claimed);
     }
 

@@ -31,8 +31,8 @@ final class Publications {
     /** The number of the last local message with a nonzero confirmation timeout. */
     private long lastAwaited;
 
-    private int kept;
-    private long keptBytes;
+    private int deferredCount;
+    private long deferredBytes;
     private boolean isClosed;
 
     Publications(Broadcast broadcast, MessageSettings settings) {
@@ -42,7 +42,7 @@ final class Publications {
 
     /**
      * Publishes immediately if there is capacity. Otherwise, {@link Publication#admitted} completes later, unless the
-     * message is {@linkplain Publication#isKept deferred}.
+     * message is {@linkplain Publication#isDeferred deferred}.
      */
     Publication offer(String topic, Body payload, PublishOptions options, boolean isInHandler, long now) {
         Publication next = new Publication(
@@ -52,18 +52,18 @@ final class Publications {
         if (isClosed) {
             next.refuse(Reason.CLOSED);
         } else if (isInHandler
-                ? kept == 0 && broadcast.canPublishInHandler(bytes)
+                ? deferredCount == 0 && broadcast.canPublishInHandler(bytes)
                 : waiting.isEmpty() && broadcast.canPublish(bytes, now)) {
             publish(next, now);
         } else if ((isInHandler || !broadcast.mayPublish() && mayWait)
-                && kept < settings.window()
-                && keptBytes + bytes <= settings.unhandledBytes()) {
-            next.isKept = true;
-            kept++;
-            keptBytes += bytes;
+                && deferredCount < settings.window()
+                && deferredBytes + bytes <= settings.unhandledBytes()) {
+            next.isDeferred = true;
+            deferredCount++;
+            deferredBytes += bytes;
             waiting.add(next);
         } else if (isInHandler || !mayWait) {
-            next.refuse(whyNot());
+            next.refuse(refusalReason());
         } else {
             next.admitted = new CompletableFuture<>();
             waiting.add(next);
@@ -79,43 +79,43 @@ final class Publications {
         if (waiting.isEmpty()) {
             return List.of();
         }
-        List<Publication> begun = new ArrayList<>();
+        List<Publication> published = new ArrayList<>();
         while (!waiting.isEmpty()
                 && broadcast.canPublish(waiting.element().payload.length(), now)) {
             Publication next = waiting.remove();
             publish(next, now);
-            if (next.isKept) {
-                kept--;
-                keptBytes -= next.payload.length();
-                begun.add(next);
+            if (next.isDeferred) {
+                deferredCount--;
+                deferredBytes -= next.payload.length();
+                published.add(next);
             }
         }
         for (Iterator<Publication> each = waiting.iterator(); each.hasNext(); ) {
             Publication next = each.next();
-            if (!next.isKept && next.until <= now) {
+            if (!next.isDeferred && next.deadline <= now) {
                 each.remove();
-                next.refuse(whyNot());
+                next.refuse(refusalReason());
             }
         }
-        return begun;
+        return published;
     }
 
     /** Called when the caller stops waiting. Returns true if the message has not been published. */
-    boolean withdraw(Publication caller) {
-        return waiting.remove(caller);
+    boolean withdraw(Publication publication) {
+        return waiting.remove(publication);
     }
 
     private void publish(Publication next, long now) {
         Guarantee guarantee = next.options.guarantee();
         MessageId id = broadcast.publish(next.topic, next.payload, guarantee, now);
-        next.isConfirmed = broadcast.processes.isTrue(guarantee, id.number());
+        next.isConfirmed = broadcast.processes.isSatisfied(guarantee, id.number());
         next.publishedAs(id);
         if (!next.options.confirmWithin().isZero()) {
             lastAwaited = id.number();
         }
         if (!next.isConfirmed) {
-            next.until = now + next.options.confirmWithin().toNanos();
-            confirmBy = Math.min(confirmBy, next.until);
+            next.deadline = now + next.options.confirmWithin().toNanos();
+            confirmBy = Math.min(confirmBy, next.deadline);
             unconfirmed(guarantee).add(next);
         }
     }
@@ -126,30 +126,30 @@ final class Publications {
 
     /** Returns the publications that are confirmed now that the guarantee is satisfied up to the given number. */
     List<Publication> confirmed(Guarantee guarantee, long number) {
-        Deque<Publication> open = unconfirmed(guarantee);
-        if (open.isEmpty() || open.element().id().number() > number) {
+        Deque<Publication> pending = unconfirmed(guarantee);
+        if (pending.isEmpty() || pending.element().id().number() > number) {
             return List.of();
         }
         List<Publication> confirmed = new ArrayList<>();
-        while (!open.isEmpty() && open.element().id().number() <= number) {
-            confirmed.add(open.remove());
+        while (!pending.isEmpty() && pending.element().id().number() <= number) {
+            confirmed.add(pending.remove());
         }
         return confirmed;
     }
 
     /** Returns the publications that were not confirmed in time, or all of them for {@link Alarm#NEVER}. */
-    List<Publication> late(long now) {
+    List<Publication> expired(long now) {
         if (confirmBy > now) {
             return List.of();
         }
-        List<Publication> late = new ArrayList<>();
+        List<Publication> expired = new ArrayList<>();
         confirmBy = Alarm.NEVER;
-        for (Deque<Publication> open : unconfirmed.values()) {
-            open.stream().filter(each -> each.until <= now).forEach(late::add);
-            open.removeIf(each -> each.until <= now);
-            open.forEach(each -> confirmBy = Math.min(confirmBy, each.until));
+        for (Deque<Publication> pending : unconfirmed.values()) {
+            pending.stream().filter(each -> each.deadline <= now).forEach(expired::add);
+            pending.removeIf(each -> each.deadline <= now);
+            pending.forEach(each -> confirmBy = Math.min(confirmBy, each.deadline));
         }
-        return late;
+        return expired;
     }
 
     /** Whether a local message with a nonzero confirmation timeout has not yet been delivered to all processes. */
@@ -168,30 +168,30 @@ final class Publications {
         if (processes.deliveredByAll(processes.own) >= last) {
             return null;
         }
-        Publication all = new Publication("", Body.of(new byte[0]), PublishOptions.defaults(), Alarm.NEVER);
-        all.publishedAs(new MessageId(processes.self, last));
-        unconfirmed(Guarantee.DELIVERED).add(all);
-        return all.confirmed;
+        Publication marker = new Publication("", Body.of(new byte[0]), PublishOptions.defaults(), Alarm.NEVER);
+        marker.publishedAs(new MessageId(processes.self, last));
+        unconfirmed(Guarantee.DELIVERED).add(marker);
+        return marker.confirmed;
     }
 
     /** Refuses all waiting and future messages. Returns the deferred messages. */
     List<Publication> close() {
         isClosed = true;
-        List<Publication> never = waiting.stream().filter(each -> each.isKept).toList();
+        List<Publication> deferred = waiting.stream().filter(each -> each.isDeferred).toList();
         waiting.forEach(each -> each.refuse(Reason.CLOSED));
         waiting.clear();
-        return never;
+        return deferred;
     }
 
     long due() {
         long due = confirmBy;
         for (Publication each : waiting) {
-            due = each.isKept ? due : Math.min(due, each.until);
+            due = each.isDeferred ? due : Math.min(due, each.deadline);
         }
         return due;
     }
 
-    private Reason whyNot() {
+    private Reason refusalReason() {
         return broadcast.mayPublish() ? Reason.NO_ROOM : Reason.NOT_JOINED;
     }
 
@@ -212,7 +212,7 @@ final class Publications {
         boolean isConfirmed;
 
         /** Whether the message is published without the caller waiting, as soon as this process has joined. */
-        boolean isKept;
+        boolean isDeferred;
 
         /** Null unless the message was refused. */
         @Nullable
@@ -223,13 +223,13 @@ final class Publications {
         private final PublishOptions options;
 
         /** The deadline for publishing the message and, once it is published, for confirming it. */
-        private long until;
+        private long deadline;
 
-        Publication(String topic, Body payload, PublishOptions options, long until) {
+        Publication(String topic, Body payload, PublishOptions options, long deadline) {
             this.topic = topic;
             this.payload = payload;
             this.options = options;
-            this.until = until;
+            this.deadline = deadline;
         }
 
         /** Call only after the message has been published. */
@@ -237,13 +237,13 @@ final class Publications {
             return Objects.requireNonNull(id);
         }
 
-        private void publishedAs(MessageId its) {
-            id = its;
+        private void publishedAs(MessageId messageId) {
+            id = messageId;
             wakeCaller();
         }
 
-        private void refuse(Reason why) {
-            refused = why;
+        private void refuse(Reason reason) {
+            refused = reason;
             wakeCaller();
         }
 

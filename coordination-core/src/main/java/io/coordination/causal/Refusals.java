@@ -7,9 +7,9 @@ import org.jspecify.annotations.Nullable;
 /** Creates the exceptions for refused messages and notifies observers. */
 record Refusals(Observers<MessageObserver> observers) {
 
-    MessageRefusedException of(String topic, Reason reason, String why, @Nullable Throwable cause) {
+    MessageRefusedException of(String topic, Reason reason, String detail, @Nullable Throwable cause) {
         observers.tell(observer -> observer.refused(topic, reason));
         return new MessageRefusedException(
-                reason, "A message to the topic \"" + topic + "\" was not published. " + why, cause);
+                reason, "A message to the topic \"" + topic + "\" was not published. " + detail, cause);
     }
 }

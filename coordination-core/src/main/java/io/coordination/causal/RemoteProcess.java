@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class RemoteProcess {
 
     /** A process with pending work sends two to four digests within this time. */
-    static final long SILENCE = 1_000_000_000;
+    static final long STALL_TIMEOUT = 1_000_000_000;
 
     final ProcessId process;
     boolean linked;
@@ -40,7 +40,7 @@ final class RemoteProcess {
     @Nullable
     Phase phase;
 
-    long heardAt;
+    long lastReceivedAt;
     long lastProgressAt;
 
     /** The time since which the process has had unhandled messages, or {@link Alarm#NEVER} if it has none. */
@@ -52,9 +52,9 @@ final class RemoteProcess {
     boolean isPushing;
 
     /** Set when the link was full. Nothing is sent before this time. */
-    long pushAgainAt = Alarm.NEVER;
+    long nextPushAt = Alarm.NEVER;
 
-    long digestAt = Alarm.NEVER;
+    long nextDigestAt = Alarm.NEVER;
 
     /** The delay after the next digest if nothing changes. */
     long digestPause;
@@ -62,7 +62,7 @@ final class RemoteProcess {
     /**
      * Departed processes that its digests still contain. The departures are reported to it until its digests drop them.
      */
-    final SortedSet<ProcessId> over = new TreeSet<>();
+    final SortedSet<ProcessId> departed = new TreeSet<>();
 
     /** The numbers, per sender, up to which the process has reported that it no longer retains messages. */
     final Map<ProcessId, Long> forgotten = new HashMap<>();
@@ -71,40 +71,40 @@ final class RemoteProcess {
     boolean hasLostLink;
 
     private long lastDigest;
-    private final Progress nothing;
+    private final Progress noProgress;
     private Map<ProcessId, Progress> progress = Map.of();
 
     /** The cut that was sent to the process, until it reports that it has joined. */
-    private @Nullable Map<ProcessId, Progress> begin;
+    private @Nullable Map<ProcessId, Progress> startingPoint;
 
     RemoteProcess(ProcessId process, long now) {
         this.process = process;
-        this.nothing = Progress.over(process, 0);
+        this.noProgress = Progress.terminated(process, 0);
         this.unlinkedAt = now;
         this.lastProgressAt = now;
-        this.heardAt = now;
+        this.lastReceivedAt = now;
     }
 
     /** Whether the process is currently handling published messages. */
-    boolean isAwake(long now) {
-        return linked && isJoined() && !isStill(now);
+    boolean isResponsive(long now) {
+        return linked && isJoined() && !isStalled(now);
     }
 
     /** Whether the process has pending work but sends no digests. */
-    boolean isStill(long now) {
-        return behindSince != Alarm.NEVER && now - Math.max(heardAt, behindSince) >= SILENCE;
+    boolean isStalled(long now) {
+        return behindSince != Alarm.NEVER && now - Math.max(lastReceivedAt, behindSince) >= STALL_TIMEOUT;
     }
 
     /**
      * Whether messages are currently retained for the process. A process that has not started to join needs none yet.
      */
-    boolean counts() {
-        return waitedFor && (begin != null || phase == null || phase == Phase.JOINED);
+    boolean isTracked() {
+        return waitedFor && (startingPoint != null || phase == null || phase == Phase.JOINED);
     }
 
     /** Whether publishers wait for its confirmation. */
-    boolean confirms() {
-        return counts() && !isStopped;
+    boolean mustConfirm() {
+        return isTracked() && !isStopped;
     }
 
     /**
@@ -112,16 +112,16 @@ final class RemoteProcess {
      * reports for.
      */
     long confirmed(ProcessId self) {
-        return Math.max(progress(self).handledAround(), handledByRunning);
+        return Math.max(progress(self).minHandled(), handledByRunning);
     }
 
     boolean isJoined() {
         return phase == Phase.JOINED;
     }
 
-    void beginsAfter(Map<ProcessId, Long> numbers) {
-        begin = new HashMap<>();
-        numbers.forEach((sender, last) -> begin.put(sender, Progress.over(sender, last)));
+    void startAfter(Map<ProcessId, Long> numbers) {
+        startingPoint = new HashMap<>();
+        numbers.forEach((sender, last) -> startingPoint.put(sender, Progress.terminated(sender, last)));
         waitedFor = true;
     }
 
@@ -133,24 +133,24 @@ final class RemoteProcess {
      * Applies a digest. Returns the entries of the senders for which the process has delivered or handled more
      * messages.
      */
-    List<Progress> heard(Digest digest, ProcessId self, long now) {
-        List<Progress> further = new ArrayList<>();
+    List<Progress> applyDigest(Digest digest, ProcessId self, long now) {
+        List<Progress> advanced = new ArrayList<>();
         boolean hasProgress = phase != digest.phase();
         lastDigest = digest.number();
         phase = digest.phase();
         if (phase == Phase.JOINED) {
-            begin = null;
+            startingPoint = null;
         }
-        Map<ProcessId, Progress> before = progress;
+        Map<ProcessId, Progress> previous = progress;
         progress = new HashMap<>(2 * digest.progress().size());
-        long lostLinks = before.values().stream().filter(Progress::isLinked).count();
-        for (Progress its : digest.progress()) {
-            progress.put(its.process(), its);
-            Progress last = before.get(its.process());
-            lostLinks -= last != null && last.isLinked() && its.isLinked() ? 1 : 0;
-            if (last == null || its.handled() > last.handled() || its.delivered() > last.delivered()) {
-                further.add(its);
-                hasProgress |= its.process().equals(self);
+        long lostLinks = previous.values().stream().filter(Progress::isLinked).count();
+        for (Progress entry : digest.progress()) {
+            progress.put(entry.process(), entry);
+            Progress last = previous.get(entry.process());
+            lostLinks -= last != null && last.isLinked() && entry.isLinked() ? 1 : 0;
+            if (last == null || entry.handled() > last.handled() || entry.delivered() > last.delivered()) {
+                advanced.add(entry);
+                hasProgress |= entry.process().equals(self);
             }
         }
         hasLostLink = lostLinks != 0;
@@ -158,7 +158,7 @@ final class RemoteProcess {
             lastProgressAt = now;
             waitedFor = true;
         }
-        return further;
+        return advanced;
     }
 
     /** Whether the process may have the message that follows the given number. */
@@ -169,14 +169,14 @@ final class RemoteProcess {
     }
 
     /** Whether its digest contains this sender. */
-    boolean speaksOf(ProcessId sender) {
-        return begin != null || progress.containsKey(sender);
+    boolean digestContains(ProcessId sender) {
+        return startingPoint != null || progress.containsKey(sender);
     }
 
     /** Whether the process still considers {@code other} present rather than departed. */
     boolean waitsFor(ProcessId other) {
-        Progress its = progress.get(other);
-        return its != null && its.presence() != Presence.OVER;
+        Progress entry = progress.get(other);
+        return entry != null && entry.presence() != Presence.OVER;
     }
 
     /** Whether the process receives this sender's messages only through relays. */
@@ -185,13 +185,13 @@ final class RemoteProcess {
     }
 
     boolean isLinkedTo(ProcessId other) {
-        Progress its = progress.get(other);
-        return its != null && its.isLinked();
+        Progress entry = progress.get(other);
+        return entry != null && entry.isLinked();
     }
 
     /** Returns the progress of the process with a sender's messages. */
     Progress progress(ProcessId sender) {
-        Progress its = begin != null ? begin.get(sender) : progress.get(sender);
-        return its != null ? its : nothing;
+        Progress entry = startingPoint != null ? startingPoint.get(sender) : progress.get(sender);
+        return entry != null ? entry : noProgress;
     }
 }

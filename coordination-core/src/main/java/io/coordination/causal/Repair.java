@@ -4,7 +4,7 @@ import io.coordination.ProcessId;
 import io.coordination.causal.SyncMessage.Forgotten;
 import io.coordination.causal.SyncMessage.Published;
 import io.coordination.causal.SyncMessage.Range;
-import io.coordination.causal.SyncMessage.Wanted;
+import io.coordination.causal.SyncMessage.ResendRequest;
 import io.coordination.time.Alarm;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,49 +16,49 @@ import java.util.List;
 record Repair(KnownProcesses processes, MessageSettings settings, Outlet outlet) {
 
     /** Avoids requesting messages that are still in flight. */
-    private static final long FIRST_PAUSE = 10_000_000;
+    private static final long INITIAL_DELAY = 10_000_000;
 
-    private static final long LONGEST_PAUSE = 1_000_000_000;
-    private static final int MOST_DOUBLINGS = 7;
-    private static final int MOST_MESSAGES = 256;
+    private static final long MAX_DELAY = 1_000_000_000;
+    private static final int MAX_DOUBLINGS = 7;
+    private static final int MAX_MESSAGES = 256;
 
     /** Checks whether a message is missing. {@code hasReceived} indicates that a message has just arrived. */
-    void look(SenderLog log, boolean hasCome, long now) {
+    void checkForGaps(SenderLog log, boolean hasReceived, long now) {
         if (log == processes.own) {
             return;
         }
         boolean isMissing = processes.known(log) > log.delivered() && log.next() == null;
         if (!isMissing) {
-            log.askAt = Alarm.NEVER;
-            log.asked = 0;
-        } else if (hasCome || log.askAt == Alarm.NEVER) {
-            log.asked = 0;
-            log.askAt = now + FIRST_PAUSE;
-            outlet.wakeBy(log.askAt);
+            log.nextRequestAt = Alarm.NEVER;
+            log.requestAttempts = 0;
+        } else if (hasReceived || log.nextRequestAt == Alarm.NEVER) {
+            log.requestAttempts = 0;
+            log.nextRequestAt = now + INITIAL_DELAY;
+            outlet.wakeBy(log.nextRequestAt);
         }
     }
 
     void tick(long now) {
         for (SenderLog log : processes.logs.values()) {
-            if (log.askAt <= now) {
-                ask(log, now);
+            if (log.nextRequestAt <= now) {
+                requestMissing(log, now);
             }
-            outlet.wakeBy(log.askAt);
+            outlet.wakeBy(log.nextRequestAt);
         }
     }
 
-    private void ask(SenderLog log, long now) {
+    private void requestMissing(SenderLog log, long now) {
         long last = Math.min(processes.known(log), log.delivered() + settings.window());
-        List<Range> ranges = log.missing(last, SyncMessage.MOST_RANGES, MOST_MESSAGES);
+        List<Range> ranges = log.missing(last, SyncMessage.MAX_RANGES, MAX_MESSAGES);
         if (ranges.isEmpty()) {
-            log.askAt = Alarm.NEVER;
+            log.nextRequestAt = Alarm.NEVER;
             return;
         }
         List<ProcessId> sources = sources(log);
         if (!sources.isEmpty()) {
-            outlet.send(sources.get(log.asked % sources.size()), new Wanted(log.sender, ranges));
+            outlet.send(sources.get(log.requestAttempts % sources.size()), new ResendRequest(log.sender, ranges));
         }
-        log.askAt = now + Math.min(LONGEST_PAUSE, FIRST_PAUSE << Math.min(++log.asked, MOST_DOUBLINGS));
+        log.nextRequestAt = now + Math.min(MAX_DELAY, INITIAL_DELAY << Math.min(++log.requestAttempts, MAX_DOUBLINGS));
     }
 
     private List<ProcessId> sources(SenderLog log) {
@@ -86,27 +86,27 @@ record Repair(KnownProcesses processes, MessageSettings settings, Outlet outlet)
         if (processes.remotes.values().stream().noneMatch(each -> each.mayHaveAfter(log.sender, log.delivered()))) {
             return true;
         }
-        log.askAt = now;
+        log.nextRequestAt = now;
         outlet.wakeBy(now);
         return false;
     }
 
-    void answer(ProcessId asker, Wanted wanted) {
-        SenderLog log = processes.log(wanted.sender());
-        long gone = log != null ? log.gone() : processes.delivered(wanted.sender());
-        if (wanted.ranges().get(0).first() <= gone) {
-            outlet.send(asker, new Forgotten(wanted.sender(), gone));
+    void respond(ProcessId requester, ResendRequest request) {
+        SenderLog log = processes.log(request.sender());
+        long gone = log != null ? log.discarded() : processes.delivered(request.sender());
+        if (request.ranges().get(0).first() <= gone) {
+            outlet.send(requester, new Forgotten(request.sender(), gone));
             return;
         }
-        int left = MOST_MESSAGES;
-        for (Range range : wanted.ranges()) {
-            for (long number = range.first(); log != null && number <= range.last() && left > 0; number++) {
+        int remaining = MAX_MESSAGES;
+        for (Range range : request.ranges()) {
+            for (long number = range.first(); log != null && number <= range.last() && remaining > 0; number++) {
                 Published message = log.get(number);
                 if (message == null) {
                     return;
                 }
-                outlet.send(asker, message);
-                left--;
+                outlet.send(requester, message);
+                remaining--;
             }
         }
     }

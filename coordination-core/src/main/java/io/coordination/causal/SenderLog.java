@@ -20,9 +20,9 @@ final class SenderLog {
     final String name;
 
     /** The time of the next request for missing messages, and the number of unsuccessful requests so far. */
-    long askAt = Alarm.NEVER;
+    long nextRequestAt = Alarm.NEVER;
 
-    int asked;
+    int requestAttempts;
 
     /**
      * The time since which no linked process has had a link to the sender, or {@link Alarm#NEVER} if one has a link.
@@ -32,7 +32,7 @@ final class SenderLog {
     /**
      * Whether the sender has announced that it is leaving. The digests of other processes may still list it as linked.
      */
-    boolean hasSaidGoodbye;
+    boolean hasSentGoodbye;
 
     /** The time since which the next message, or one that it depends on, has been missing. */
     long stuckSince = Alarm.NEVER;
@@ -41,7 +41,7 @@ final class SenderLog {
     long urgent;
 
     /** The number of messages handled since the last digest was sent to all processes. */
-    int untold;
+    int unreportedCount;
 
     /** The process that had handled the fewest messages at the last check. */
     @Nullable
@@ -77,7 +77,7 @@ final class SenderLog {
     }
 
     /** The last message that is no longer retained. */
-    long gone() {
+    long discarded() {
         return Math.max(forgotten, trimmed);
     }
 
@@ -132,19 +132,19 @@ final class SenderLog {
         int size = message.payload().length();
         bytes += size;
         unhandledBytes += size;
-        learn(message.id().number());
+        advanceKnown(message.id().number());
         if (message.guarantee() != Guarantee.ACCEPTED) {
             urgent = Math.max(urgent, message.id().number());
         }
     }
 
-    void learn(long number) {
+    void advanceKnown(long number) {
         known = Math.max(known, number);
     }
 
-    void deliver(VectorClock itsClock) {
+    void deliver(VectorClock messageClock) {
         delivered++;
-        clock = itsClock;
+        clock = messageClock;
         stuckSince = Alarm.NEVER;
     }
 
@@ -175,16 +175,16 @@ final class SenderLog {
      * Removes the oldest handled messages until at most the given number of bytes remain. Their sender retains them
      * until all processes have handled them.
      */
-    void trim(long most) {
-        trimmed = gone();
-        while (bytes > most && trimmed < handled) {
+    void trim(long maxBytes) {
+        trimmed = discarded();
+        while (bytes > maxBytes && trimmed < handled) {
             remove(++trimmed);
         }
     }
 
     /** Skips all messages up to the given number. */
     void beginAfter(long number) {
-        learn(number);
+        advanceKnown(number);
         drop(messages.all(each -> each <= number));
         forgotten = Math.max(forgotten, number);
         handled = Math.max(handled, number);
@@ -214,13 +214,13 @@ final class SenderLog {
     }
 
     /** Returns the ranges of messages up to {@code last} that have not arrived. */
-    List<Range> missing(long last, int mostRanges, int mostMessages) {
+    List<Range> missing(long last, int maxRanges, int maxMessages) {
         List<Range> ranges = new ArrayList<>();
-        int left = mostMessages;
-        for (long number = delivered + 1; number <= last && left > 0 && ranges.size() < mostRanges; number++) {
+        int remaining = maxMessages;
+        for (long number = delivered + 1; number <= last && remaining > 0 && ranges.size() < maxRanges; number++) {
             if (!has(number)) {
                 long first = number;
-                while (number < last && !has(number + 1) && --left > 0) {
+                while (number < last && !has(number + 1) && --remaining > 0) {
                     number++;
                 }
                 ranges.add(new Range(first, number));

@@ -10,7 +10,7 @@ final class Stability {
     private final AwaitedNodes awaited;
     private final Outlet outlet;
 
-    /** See {@link KnownProcesses#allSpeakOfAll}. */
+    /** See {@link KnownProcesses#allDigestsCoverAllSenders}. */
     private boolean mayForget;
 
     Stability(KnownProcesses processes, AwaitedNodes awaited, Outlet outlet) {
@@ -21,18 +21,18 @@ final class Stability {
 
     /** Called when other processes have handled more messages or are no longer waited for. */
     void updateAll() {
-        mayForget = processes.allSpeakOfAll();
+        mayForget = processes.allDigestsCoverAllSenders();
         processes.logs.values().forEach(this::update);
     }
 
     void updateBy(RemoteProcess remote) {
-        mayForget = mayForget ? processes.speaksOfAll(remote) : processes.allSpeakOfAll();
+        mayForget = mayForget ? processes.digestCoversAllSenders(remote) : processes.allDigestsCoverAllSenders();
         processes.logs.values().forEach(this::update);
     }
 
     /** Called when the first message of a sender has been delivered. */
-    void hasNewSender() {
-        mayForget = mayForget && processes.allSpeakOfAll();
+    void onNewSender() {
+        mayForget = mayForget && processes.allDigestsCoverAllSenders();
     }
 
     void update(SenderLog log) {

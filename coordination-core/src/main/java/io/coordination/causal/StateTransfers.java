@@ -16,14 +16,14 @@ record StateTransfers(ProcessId self, Payloads payloads) {
     private static final Logger log = SanitizingLogger.named("io.coordination.causal");
 
     /** Takes a snapshot of each subscriber after all messages delivered to it so far. */
-    void take(List<SubscriberQueue> queues, Cut cut, Consumer<byte[]> taken) {
+    void take(List<SubscriberQueue> queues, Cut cut, Consumer<byte[]> callback) {
         Map<String, byte[]> snapshots = new ConcurrentHashMap<>();
-        AtomicInteger missing = new AtomicInteger(queues.size());
+        AtomicInteger remaining = new AtomicInteger(queues.size());
         for (SubscriberQueue queue : queues) {
             queue.addBarrier(() -> {
                 snapshot(queue.subscriber, snapshots);
-                if (missing.decrementAndGet() == 0) {
-                    taken.accept(write(cut.with(snapshots)));
+                if (remaining.decrementAndGet() == 0) {
+                    callback.accept(write(cut.with(snapshots)));
                 }
             });
         }
@@ -36,7 +36,7 @@ record StateTransfers(ProcessId self, Payloads payloads) {
             log.error(
                     "The state of the subscribers {} has more than {} bytes." + " Starting instances will not receive it. Transfer less data, such as a reference" + " to where the state can be read.",
                     cut.snapshots().keySet(),
-                    SyncMessage.LARGEST_CUT);
+                    SyncMessage.MAX_CUT_BYTES);
             return SyncWriter.write(self, cut.with(Map.of()));
         }
     }

@@ -24,10 +24,10 @@ record StatusReader(Broadcast broadcast, SubscriberQueues queues) {
         long keptBytes = 0;
         for (SenderLog log : processes.logs.values()) {
             clock.put(log.name, log.delivered());
-            List<Published> ofSender = log.early();
-            early += ofSender.size();
+            List<Published> earlyMessages = log.early();
+            early += earlyMessages.size();
             keptBytes += log.bytes();
-            addHeldBack(log, ofSender, heldBack, now);
+            addHeldBack(log, earlyMessages, heldBack, now);
         }
         return new MessagesStatus(
                 processes.self,
@@ -67,7 +67,7 @@ record StatusReader(Broadcast broadcast, SubscriberQueues queues) {
                 .map(remote -> new MemberProgress(
                         remote.process,
                         remote.linked,
-                        remote.counts(),
+                        remote.isTracked(),
                         known - remote.progress(processes.self).delivered(),
                         known - remote.progress(processes.self).handled()))
                 .toList();

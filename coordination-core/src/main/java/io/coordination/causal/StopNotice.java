@@ -22,13 +22,13 @@ sealed interface StopNotice {
     Body write();
 
     static StopNotice read(Body body) throws MalformedMessageException {
-        WireReader from = new WireReader(body) {};
-        StopNotice notice = switch (from.octet()) {
+        WireReader reader = new WireReader(body) {};
+        StopNotice notice = switch (reader.octet()) {
             case STOPPED -> new Stopped();
-            case HANDLED_BY_RUNNING -> new HandledByRunning(from.number(Long.MAX_VALUE), from.number(Long.MAX_VALUE));
-            default -> throw from.malformed("its kind is unknown");
+            case HANDLED_BY_RUNNING -> new HandledByRunning(reader.number(Long.MAX_VALUE), reader.number(Long.MAX_VALUE));
+            default -> throw reader.malformed("its kind is unknown");
         };
-        from.end();
+        reader.end();
         return notice;
     }
 

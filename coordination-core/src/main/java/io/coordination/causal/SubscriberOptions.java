@@ -60,8 +60,8 @@ public record SubscriberOptions(
         return new SubscriberOptions(concurrency, value, firstBackoff, longestBackoff, timeout, inbox);
     }
 
-    public SubscriberOptions withBackoff(Duration first, Duration longest) {
-        return new SubscriberOptions(concurrency, attempts, first, longest, timeout, inbox);
+    public SubscriberOptions withBackoff(Duration initial, Duration maximum) {
+        return new SubscriberOptions(concurrency, attempts, initial, maximum, timeout, inbox);
     }
 
     public SubscriberOptions withTimeout(Duration value) {
@@ -74,10 +74,10 @@ public record SubscriberOptions(
 
     /** {@return the delay before the next attempt} The number of failures must be at least 1. */
     public Duration pauseAfter(int failures) {
-        long doubled = 1L << Math.min(failures - 1, MAXIMUM_DOUBLINGS);
-        return firstBackoff.compareTo(longestBackoff.dividedBy(doubled)) > 0
+        long factor = 1L << Math.min(failures - 1, MAXIMUM_DOUBLINGS);
+        return firstBackoff.compareTo(longestBackoff.dividedBy(factor)) > 0
                 ? longestBackoff
-                : firstBackoff.multipliedBy(doubled);
+                : firstBackoff.multipliedBy(factor);
     }
 
     private static void requirePositive(Duration value, String name) {

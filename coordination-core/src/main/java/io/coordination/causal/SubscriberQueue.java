@@ -21,22 +21,22 @@ import org.jspecify.annotations.Nullable;
 final class SubscriberQueue {
 
     /** The maximum number of messages that one message may overtake, so that the lock is held only briefly. */
-    private static final int MOST_OVERTAKEN = 16;
+    private static final int MAX_OVERTAKEN = 16;
 
-    private static final int MOST_IN_A_BATCH = 128;
+    private static final int MAX_BATCH_SIZE = 128;
 
     /**
      * The time after which a batch ends early. Other instances may learn this much later that a message was handled.
      */
-    private static final long QUICK_NANOS = 500_000;
+    private static final long BATCH_TIME_LIMIT_NANOS = 500_000;
 
     /**
      * If a message in a batch takes longer than this, the messages before it are reported as handled without waiting
      * for it.
      */
-    private static final long TELL_NANOS = 10_000_000;
+    private static final long REPORT_DELAY_NANOS = 10_000_000;
 
-    private static final long REST_NANOS = 1_000_000_000;
+    private static final long WORKER_RETRY_DELAY_NANOS = 1_000_000_000;
 
     final Subscriber<?> subscriber;
     final List<Batch> running = new ArrayList<>();
@@ -45,16 +45,16 @@ final class SubscriberQueue {
     int workers;
 
     /** Whether a requested worker thread has not started yet. */
-    boolean isExpecting;
+    boolean isWorkerPending;
 
     /** The last message of each process that is included in the state transferred to the subscriber. */
     Map<ProcessId, Long> included = Map.of();
 
     /** Matches payloads that are meant for other subscribers of the topic. */
-    volatile Predicate<Body> otherKinds = payload -> false;
+    volatile Predicate<Body> isForOtherSubscribers = payload -> false;
 
     private final HandlerCall call;
-    private final Deque<Waiting> waiting = new ArrayDeque<>();
+    private final Deque<QueueEntry> waiting = new ArrayDeque<>();
 
     /** Messages awaiting redelivery to the handler. Messages that depend on them have to wait. */
     private final List<Delivery> failed = new ArrayList<>();
@@ -62,7 +62,7 @@ final class SubscriberQueue {
     private boolean isAtBarrier;
     private boolean isRemoved;
     private volatile boolean isStopped;
-    private long restsUntil = Alarm.NEVER;
+    private long workerRetryAt = Alarm.NEVER;
     private @Nullable UnhandledMessage previous;
 
     SubscriberQueue(Subscriber<?> subscriber, HandlerCall call) {
@@ -97,18 +97,18 @@ final class SubscriberQueue {
      */
     @Nullable
     Runnable next(long now) {
-        Delivery again = again(now);
-        if (again != null) {
-            failed.remove(again);
-            return begin(List.of(again), now);
+        Delivery retry = retry(now);
+        if (retry != null) {
+            failed.remove(retry);
+            return begin(List.of(retry), now);
         }
-        Waiting next = nextNew();
+        QueueEntry next = nextNew();
         if (next instanceof Barrier barrier) {
             waiting.remove();
             isAtBarrier = true;
             return barrier.action;
         } else if (next instanceof Delivery delivery) {
-            return begin(subscriber.options().concurrency() == 1 ? removeSeveral() : remove(delivery), now);
+            return begin(subscriber.options().concurrency() == 1 ? removeBatch() : remove(delivery), now);
         }
         return null;
     }
@@ -124,25 +124,25 @@ final class SubscriberQueue {
         return List.of(delivery);
     }
 
-    private List<Delivery> removeSeveral() {
-        List<Delivery> deliveries = new ArrayList<>(Math.min(MOST_IN_A_BATCH, waiting.size()));
-        while (deliveries.size() < MOST_IN_A_BATCH && waiting.peek() instanceof Delivery delivery) {
+    private List<Delivery> removeBatch() {
+        List<Delivery> deliveries = new ArrayList<>(Math.min(MAX_BATCH_SIZE, waiting.size()));
+        while (deliveries.size() < MAX_BATCH_SIZE && waiting.peek() instanceof Delivery delivery) {
             waiting.remove();
             deliveries.add(delivery);
         }
         return deliveries;
     }
 
-    private @Nullable Delivery again(long now) {
+    private @Nullable Delivery retry(long now) {
         for (Delivery delivery : failed) {
-            if (delivery.againAt <= now) {
+            if (delivery.retryAt <= now) {
                 return delivery;
             }
         }
         return null;
     }
 
-    private @Nullable Waiting nextNew() {
+    private @Nullable QueueEntry nextNew() {
         if (isAtBarrier
                 || running.size() + failed.size() >= subscriber.options().concurrency()) {
             return null;
@@ -150,20 +150,20 @@ final class SubscriberQueue {
         if (waiting.isEmpty() || running.isEmpty() && failed.isEmpty()) {
             return waiting.peek();
         }
-        List<Delivery> open = new ArrayList<>(failed);
-        running.forEach(batch -> open.addAll(batch.deliveries));
-        int mostOpen = open.size() + MOST_OVERTAKEN;
-        for (Waiting next : waiting) {
+        List<Delivery> unfinished = new ArrayList<>(failed);
+        running.forEach(batch -> unfinished.addAll(batch.deliveries));
+        int maxUnfinished = unfinished.size() + MAX_OVERTAKEN;
+        for (QueueEntry next : waiting) {
             if (!(next instanceof Delivery delivery)) {
                 return null;
             }
-            if (open.stream().noneMatch(other -> other.message.isBefore(delivery.message))) {
+            if (unfinished.stream().noneMatch(other -> other.message.isBefore(delivery.message))) {
                 return delivery;
             }
-            if (open.size() == mostOpen) {
+            if (unfinished.size() == maxUnfinished) {
                 return null;
             }
-            open.add(delivery);
+            unfinished.add(delivery);
         }
         return null;
     }
@@ -175,20 +175,20 @@ final class SubscriberQueue {
             return List.of();
         }
         running.remove(batch);
-        List<Delivery> all = batch.deliveries;
+        List<Delivery> batchDeliveries = batch.deliveries;
         if (isRemoved) {
-            return all.subList(batch.told, all.size());
+            return batchDeliveries.subList(batch.reported, batchDeliveries.size());
         }
         int untried = batch.done;
         if (batch.hasFailed) {
-            Delivery again = all.get(untried++);
-            again.failed(subscriber.options(), now);
-            failed.add(again);
+            Delivery retry = batchDeliveries.get(untried++);
+            retry.failed(subscriber.options(), now);
+            failed.add(retry);
         }
-        for (int last = all.size() - 1; last >= untried; last--) {
-            waiting.addFirst(all.get(last));
+        for (int last = batchDeliveries.size() - 1; last >= untried; last--) {
+            waiting.addFirst(batchDeliveries.get(last));
         }
-        return batch.untold();
+        return batch.takeUnreported();
     }
 
     void stop() {
@@ -211,23 +211,23 @@ final class SubscriberQueue {
 
     /** Whether there is work for an additional thread. */
     boolean needsWorker(long now) {
-        if (restsUntil <= now) {
-            restsUntil = Alarm.NEVER;
+        if (workerRetryAt <= now) {
+            workerRetryAt = Alarm.NEVER;
         }
-        return hasRoomForWorkers() && (again(now) != null || nextNew() != null);
+        return canAddWorker() && (retry(now) != null || nextNew() != null);
     }
 
-    private boolean hasRoomForWorkers() {
-        return !isExpecting
-                && restsUntil == Alarm.NEVER
+    private boolean canAddWorker() {
+        return !isWorkerPending
+                && workerRetryAt == Alarm.NEVER
                 && workers < subscriber.options().concurrency();
     }
 
     /** Called when no worker thread was available. Delays the next request for one. */
-    void rest(long now) {
-        isExpecting = false;
+    void deferWorker(long now) {
+        isWorkerPending = false;
         workers--;
-        restsUntil = now + REST_NANOS;
+        workerRetryAt = now + WORKER_RETRY_DELAY_NANOS;
     }
 
     /** Returns the earliest time at which a running handler times out and is interrupted. */
@@ -244,44 +244,44 @@ final class SubscriberQueue {
      * themselves.
      */
     long due() {
-        long due = Math.min(restsUntil, interruptAt());
+        long due = Math.min(workerRetryAt, interruptAt());
         for (Batch batch : running) {
-            due = Math.min(due, batch.tellAt);
+            due = Math.min(due, batch.reportAt);
         }
         for (Delivery delivery : failed) {
-            due = hasRoomForWorkers() ? Math.min(due, delivery.againAt) : due;
+            due = canAddWorker() ? Math.min(due, delivery.retryAt) : due;
         }
         return due;
     }
 
     SubscriberProgress progress() {
         int attempt = 0;
-        int more = 0;
+        int waitingInBatches = 0;
         for (Batch batch : running) {
             attempt = Math.max(attempt, batch.deliveries.get(0).failures + 1);
-            more += batch.waiting();
+            waitingInBatches += batch.waiting();
         }
         for (Delivery delivery : failed) {
             attempt = Math.max(attempt, delivery.failures);
         }
         return new SubscriberProgress(
-                subscriber.name(), subscriber.topic(), waiting.size() + more, running.size() + failed.size(), attempt);
+                subscriber.name(), subscriber.topic(), waiting.size() + waitingInBatches, running.size() + failed.size(), attempt);
     }
 
-    sealed interface Waiting {}
+    sealed interface QueueEntry {}
 
     /** An action during which no message is handled, such as taking a snapshot. */
-    private record Barrier(Runnable action) implements Waiting {}
+    private record Barrier(Runnable action) implements QueueEntry {}
 
     /** The pending delivery of a message to one subscriber. */
-    static final class Delivery implements Waiting {
+    static final class Delivery implements QueueEntry {
 
         final UnhandledMessage message;
         final @Nullable ClockOrder toPrevious;
         int failures;
 
         /** The time at which the message is redelivered after a failure. */
-        long againAt = Alarm.NEVER;
+        long retryAt = Alarm.NEVER;
 
         Delivery(UnhandledMessage message, @Nullable ClockOrder toPrevious) {
             this.message = message;
@@ -293,7 +293,7 @@ final class SubscriberQueue {
         }
 
         void failed(SubscriberOptions options, long now) {
-            againAt = now + options.pauseAfter(++failures).toNanos();
+            retryAt = now + options.pauseAfter(++failures).toNanos();
         }
     }
 
@@ -314,12 +314,12 @@ final class SubscriberQueue {
          * The number of completed messages that {@link #takeUnreported} has returned. Guarded by the synchronizer's
          * lock.
          */
-        private int told;
+        private int reported;
 
-        final long begun;
+        final long startedAt;
 
         /** The time at which {@link #takeUnreported} must be called because a handler is slow. */
-        long tellAt;
+        long reportAt;
 
         /** Whether the handler failed on the first message after the completed ones. */
         boolean hasFailed;
@@ -328,29 +328,29 @@ final class SubscriberQueue {
         Batch(List<Delivery> deliveries, long now) {
             this.deliveries = deliveries;
             this.interruptAt = now + subscriber.options().timeout().toNanos();
-            this.begun = now;
-            this.tellAt = deliveries.size() == 1 ? Alarm.NEVER : now + TELL_NANOS;
+            this.startedAt = now;
+            this.reportAt = deliveries.size() == 1 ? Alarm.NEVER : now + REPORT_DELAY_NANOS;
         }
 
         @Override
         public void run() {
             try {
                 HandlerCall.Stopwatch watch = new HandlerCall.Stopwatch(call.time());
-                boolean goesOn = true;
-                for (int next = 0; goesOn && next < deliveries.size(); next++) {
+                boolean shouldContinue = true;
+                for (int next = 0; shouldContinue && next < deliveries.size(); next++) {
                     Delivery delivery = deliveries.get(next);
                     hasFailed = !call.call(
                             subscriber,
-                            otherKinds,
+                            isForOtherSubscribers,
                             delivery.message,
                             delivery.failures + 1,
                             delivery.toPrevious,
                             watch);
                     done = hasFailed ? next : next + 1;
-                    goesOn = !hasFailed
+                    shouldContinue = !hasFailed
                             && !isStopped
                             && delivery.message.published.guarantee() != Guarantee.HANDLED
-                            && watch.nanos() < QUICK_NANOS;
+                            && watch.nanos() < BATCH_TIME_LIMIT_NANOS;
                 }
             } finally {
                 body.leave();
@@ -358,10 +358,10 @@ final class SubscriberQueue {
         }
 
         /** Returns the messages completed since the last call. Call only while holding the synchronizer's lock. */
-        List<Delivery> untold() {
-            int first = told;
-            told = done;
-            return deliveries.subList(first, told);
+        List<Delivery> takeUnreported() {
+            int first = reported;
+            reported = done;
+            return deliveries.subList(first, reported);
         }
 
         /** Returns the number of messages not yet passed to the handler. */

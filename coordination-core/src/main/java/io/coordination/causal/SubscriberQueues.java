@@ -33,7 +33,7 @@ final class SubscriberQueues {
     private final Executor workers;
     private final HandlerCall call;
     private final Stepper stepper;
-    private final ObjLongConsumer<List<SubscriberQueue.Delivery>> handled;
+    private final ObjLongConsumer<List<SubscriberQueue.Delivery>> onHandled;
     private final SortedMap<String, SubscriberQueue> byName = new TreeMap<>();
     private final Map<String, List<SubscriberQueue>> byTopic = new HashMap<>();
     private final CompletableFuture<@Nullable Void> finished = new CompletableFuture<>();
@@ -44,11 +44,11 @@ final class SubscriberQueues {
             Executor workers,
             HandlerCall call,
             Stepper stepper,
-            ObjLongConsumer<List<SubscriberQueue.Delivery>> handled) {
+            ObjLongConsumer<List<SubscriberQueue.Delivery>> onHandled) {
         this.workers = workers;
         this.call = call;
         this.stepper = stepper;
-        this.handled = handled;
+        this.onHandled = onHandled;
     }
 
     SubscriberQueue add(Subscriber<?> subscriber) {
@@ -58,23 +58,23 @@ final class SubscriberQueues {
                     "A subscriber named \"" + subscriber.name() + "\" already exists. Choose a different name.");
         }
         byTopic.computeIfAbsent(subscriber.topic(), topic -> new ArrayList<>()).add(queue);
-        findOtherKinds(subscriber.topic());
+        updatePayloadFilters(subscriber.topic());
         return queue;
     }
 
-    private void findOtherKinds(String topic) {
+    private void updatePayloadFilters(String topic) {
         List<SubscriberQueue> queues = byTopic.getOrDefault(topic, List.of());
         List<Type> types =
                 queues.stream().map(queue -> queue.subscriber.type()).distinct().toList();
-        queues.forEach(queue -> queue.otherKinds = call.payloads().codec().otherKinds(queue.subscriber.type(), types));
+        queues.forEach(queue -> queue.isForOtherSubscribers = call.payloads().codec().otherKinds(queue.subscriber.type(), types));
     }
 
     /** Removes a subscriber. Its pending messages count as handled. */
     void remove(SubscriberQueue queue, long now) {
         if (byName.remove(queue.subscriber.name(), queue)) {
             byTopic.getOrDefault(queue.subscriber.topic(), new ArrayList<>()).remove(queue);
-            findOtherKinds(queue.subscriber.topic());
-            handled.accept(queue.remove(), now);
+            updatePayloadFilters(queue.subscriber.topic());
+            onHandled.accept(queue.remove(), now);
         }
     }
 
@@ -117,15 +117,15 @@ final class SubscriberQueues {
                 if (batch.interruptAt <= now) {
                     interrupt(batch);
                 }
-                if (batch.tellAt <= now) {
-                    batch.tellAt = now + (now - batch.begun);
-                    handled.accept(batch.untold(), now);
+                if (batch.reportAt <= now) {
+                    batch.reportAt = now + (now - batch.startedAt);
+                    onHandled.accept(batch.takeUnreported(), now);
                 }
             }
             if (!isClosed && queue.needsWorker(now)) {
-                queue.isExpecting = true;
+                queue.isWorkerPending = true;
                 queue.workers++;
-                stepper.afterwards(() -> callWorker(queue));
+                stepper.afterwards(() -> startWorker(queue));
             }
         }
     }
@@ -152,7 +152,7 @@ final class SubscriberQueues {
             stepper.afterwards(() -> {
                 try {
                     workers.execute(() -> finished.complete(null));
-                } catch (RuntimeException | Error refused) {
+                } catch (RuntimeException | Error rejected) {
                     finished.complete(null);
                 }
             });
@@ -176,29 +176,29 @@ final class SubscriberQueues {
         stepper.afterwards(batch.body::interrupt);
     }
 
-    private void callWorker(SubscriberQueue queue) {
+    private void startWorker(SubscriberQueue queue) {
         try {
             workers.execute(() -> work(queue));
-        } catch (RuntimeException | Error refused) {
+        } catch (RuntimeException | Error rejected) {
             log.error(
                     "No thread is available to deliver messages to the subscriber {}; retrying in a" + " second.",
                     queue.subscriber.name(),
-                    refused);
-            stepper.act(queue::rest);
+                    rejected);
+            stepper.act(queue::deferWorker);
         }
     }
 
     /** Runs on a worker thread until no tasks are left. */
     private void work(SubscriberQueue queue) {
         Runnable task = stepper.take(now -> {
-            queue.isExpecting = false;
+            queue.isWorkerPending = false;
             return next(queue, now);
         });
         while (task != null) {
-            Runnable last = task;
-            last.run();
+            Runnable current = task;
+            current.run();
             task = stepper.take(now -> {
-                handled.accept(queue.end(last, now), now);
+                onHandled.accept(queue.end(current, now), now);
                 return next(queue, now);
             });
         }

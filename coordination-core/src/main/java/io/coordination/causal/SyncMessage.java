@@ -8,20 +8,20 @@ import java.util.Map;
 /** A message between synchronizers. It may be lost, duplicated or reordered. */
 sealed interface SyncMessage {
 
-    int LARGEST_PAYLOAD = 48 << 10;
+    int MAX_PAYLOAD_BYTES = 48 << 10;
 
     /**
      * The maximum number of known processes. This also limits the entries of a {@link Digest} and the dependencies of a
      * {@link Published} message.
      */
-    int MOST_PROCESSES = 512;
+    int MAX_PROCESSES = 512;
 
-    int MOST_RANGES = 16;
-    int LARGEST_PART = 48 << 10;
-    int MOST_PARTS = 342;
+    int MAX_RANGES = 16;
+    int MAX_PART_BYTES = 48 << 10;
+    int MAX_PARTS = 342;
 
     /** About 16 MiB. */
-    int LARGEST_CUT = MOST_PARTS * LARGEST_PART;
+    int MAX_CUT_BYTES = MAX_PARTS * MAX_PART_BYTES;
 
     /**
      * An application message, received from its sender or from another process that relays it.
@@ -59,11 +59,11 @@ sealed interface SyncMessage {
             long known,
             long delivered,
             long handled,
-            long deliveredAround,
-            long handledAround) {
+            long minDelivered,
+            long minHandled) {
 
         public Progress {
-            if (handled > delivered || deliveredAround > delivered || handledAround > handled) {
+            if (handled > delivered || minDelivered > delivered || minHandled > handled) {
                 throw new IllegalArgumentException("The number of handled messages must not exceed the number of delivered messages.");
             }
         }
@@ -76,7 +76,7 @@ sealed interface SyncMessage {
          * Returns the progress for a terminated process whose messages up to {@code last} have been handled by all
          * processes.
          */
-        static Progress over(ProcessId process, long last) {
+        static Progress terminated(ProcessId process, long last) {
             return new Progress(process, Presence.OVER, last, last, last, last, last);
         }
     }
@@ -103,7 +103,7 @@ sealed interface SyncMessage {
     }
 
     /** Requests missing messages of one sender. The ranges are ascending and disjoint. */
-    record Wanted(ProcessId sender, List<Range> ranges) implements SyncMessage {}
+    record ResendRequest(ProcessId sender, List<Range> ranges) implements SyncMessage {}
 
     /** An inclusive range of message numbers. */
     record Range(long first, long last) {
@@ -125,7 +125,7 @@ sealed interface SyncMessage {
      * @param delivered the messages delivered to the requester. The responder waits for a limited time until it has
      *     delivered as many
      */
-    record CutWanted(long attempt, int part, Map<ProcessId, Long> delivered) implements SyncMessage {}
+    record CutRequest(long attempt, int part, Map<ProcessId, Long> delivered) implements SyncMessage {}
 
     /** The response to a {@link CutRequest}. Parts are numbered from 0. */
     record CutPart(long attempt, int part, int parts, Body bytes) implements SyncMessage {}

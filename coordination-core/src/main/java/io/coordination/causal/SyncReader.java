@@ -2,7 +2,7 @@ package io.coordination.causal;
 
 import io.coordination.ProcessId;
 import io.coordination.causal.SyncMessage.CutPart;
-import io.coordination.causal.SyncMessage.CutWanted;
+import io.coordination.causal.SyncMessage.CutRequest;
 import io.coordination.causal.SyncMessage.Digest;
 import io.coordination.causal.SyncMessage.Forgotten;
 import io.coordination.causal.SyncMessage.Phase;
@@ -10,7 +10,7 @@ import io.coordination.causal.SyncMessage.Presence;
 import io.coordination.causal.SyncMessage.Progress;
 import io.coordination.causal.SyncMessage.Published;
 import io.coordination.causal.SyncMessage.Range;
-import io.coordination.causal.SyncMessage.Wanted;
+import io.coordination.causal.SyncMessage.ResendRequest;
 import io.coordination.channel.Body;
 import io.coordination.channel.MalformedMessageException;
 import io.coordination.channel.WireReader;
@@ -24,12 +24,12 @@ import org.jspecify.annotations.Nullable;
 /** Reads the format written by {@link SyncWriter} and rejects any other input. */
 final class SyncReader extends WireReader {
 
-    private static final int LEAST_BYTES_OF_A_NUMBER = 2;
-    private static final int LEAST_BYTES_OF_PROGRESS = 7;
-    private static final int LEAST_BYTES_OF_A_SNAPSHOT = 3;
+    private static final int MIN_NUMBER_BYTES = 2;
+    private static final int MIN_PROGRESS_BYTES = 7;
+    private static final int MIN_SNAPSHOT_BYTES = 3;
 
     /** Most messages refer to the same few processes, so their ids are interned. */
-    private static final Seen SEEN = new Seen();
+    private static final InternCache CACHE = new InternCache();
 
     private final ProcessId from;
 
@@ -48,9 +48,9 @@ final class SyncReader extends WireReader {
         SyncMessage message = switch (reader.choice(SyncWriter.CUT_PART)) {
             case SyncWriter.PUBLISHED -> reader.published();
             case SyncWriter.DIGEST -> reader.digest();
-            case SyncWriter.WANTED -> reader.wanted();
+            case SyncWriter.WANTED -> reader.resendRequest();
             case SyncWriter.FORGOTTEN -> new Forgotten(reader.process(), reader.positive());
-            case SyncWriter.CUT_WANTED -> reader.cutWanted();
+            case SyncWriter.CUT_WANTED -> reader.cutRequest();
             default -> reader.cutPart();
         };
         reader.end();
@@ -60,15 +60,15 @@ final class SyncReader extends WireReader {
     static Cut readCut(ProcessId from, byte[] bytes) throws MalformedMessageException {
         SyncReader reader = new SyncReader(from, bytes);
         Map<ProcessId, Long> begin = reader.numbers();
-        Map<ProcessId, Long> over = reader.numbers();
+        Map<ProcessId, Long> terminated = reader.numbers();
         Map<ProcessId, Long> delivered = reader.numbers();
-        int size = reader.count(Integer.MAX_VALUE, LEAST_BYTES_OF_A_SNAPSHOT);
+        int size = reader.count(Integer.MAX_VALUE, MIN_SNAPSHOT_BYTES);
         SortedMap<String, byte[]> snapshots = new TreeMap<>();
         for (int i = 0; i < size; i++) {
-            snapshots.put(reader.text(Topics.LONGEST), reader.bytes(SyncMessage.LARGEST_CUT));
+            snapshots.put(reader.text(Topics.MAX_LENGTH), reader.bytes(SyncMessage.MAX_CUT_BYTES));
         }
         reader.end();
-        return new Cut(begin, over, delivered, snapshots);
+        return new Cut(begin, terminated, delivered, snapshots);
     }
 
     @Override
@@ -78,35 +78,35 @@ final class SyncReader extends WireReader {
 
     private Published published() throws MalformedMessageException {
         MessageId id = id();
-        int size = count(SyncMessage.MOST_PROCESSES, LEAST_BYTES_OF_A_NUMBER);
+        int size = count(SyncMessage.MAX_PROCESSES, MIN_NUMBER_BYTES);
         List<MessageId> dependencies = new ArrayList<>(size);
         for (int i = 0; i < size; i++) {
             dependencies.add(id());
         }
         String topic = topic();
         Guarantee guarantee = SyncWriter.GUARANTEES.get(choice(SyncWriter.GUARANTEES.size() - 1));
-        return new Published(id, dependencies, topic, body(SyncMessage.LARGEST_PAYLOAD), guarantee);
+        return new Published(id, dependencies, topic, body(SyncMessage.MAX_PAYLOAD_BYTES), guarantee);
     }
 
     private String topic() throws MalformedMessageException {
-        String last = SEEN.topic;
+        String last = CACHE.topic;
         if (skipText(last)) {
             return last;
         }
-        String topic = text(Topics.LONGEST);
+        String topic = text(Topics.MAX_LENGTH);
         try {
-            SEEN.topic = Topics.require(topic);
-        } catch (IllegalArgumentException refused) {
-            throw malformed("invalid topic: " + refused.getMessage());
+            CACHE.topic = Topics.require(topic);
+        } catch (IllegalArgumentException invalid) {
+            throw malformed("invalid topic: " + invalid.getMessage());
         }
         return topic;
     }
 
     private Digest digest() throws MalformedMessageException {
         long to = number(Long.MAX_VALUE);
-        long which = number(Long.MAX_VALUE);
+        long digestNumber = number(Long.MAX_VALUE);
         Phase phase = SyncWriter.PHASES.get(choice(SyncWriter.PHASES.size() - 1));
-        int size = count(SyncMessage.MOST_PROCESSES, LEAST_BYTES_OF_PROGRESS);
+        int size = count(SyncMessage.MAX_PROCESSES, MIN_PROGRESS_BYTES);
         List<Progress> progress = new ArrayList<>(size);
         for (int i = 0; i < size; i++) {
             ProcessId process = process();
@@ -117,16 +117,16 @@ final class SyncReader extends WireReader {
                 throw malformed("the message count " + known + " is negative");
             }
             long handled = delivered - number(delivered);
-            long deliveredAround = delivered - number(delivered);
-            long handledAround = handled - number(handled);
-            progress.add(new Progress(process, presence, known, delivered, handled, deliveredAround, handledAround));
+            long minDelivered = delivered - number(delivered);
+            long minHandled = handled - number(handled);
+            progress.add(new Progress(process, presence, known, delivered, handled, minDelivered, minHandled));
         }
-        return new Digest(to, which, phase, progress);
+        return new Digest(to, digestNumber, phase, progress);
     }
 
-    private Wanted wanted() throws MalformedMessageException {
+    private ResendRequest resendRequest() throws MalformedMessageException {
         ProcessId sender = process();
-        int size = count(SyncMessage.MOST_RANGES, LEAST_BYTES_OF_A_NUMBER);
+        int size = count(SyncMessage.MAX_RANGES, MIN_NUMBER_BYTES);
         if (size == 0) {
             throw malformed("it requests no messages");
         }
@@ -140,25 +140,25 @@ final class SyncReader extends WireReader {
             last = first + number(Long.MAX_VALUE - first);
             ranges.add(new Range(first, last));
         }
-        return new Wanted(sender, ranges);
+        return new ResendRequest(sender, ranges);
     }
 
-    private CutWanted cutWanted() throws MalformedMessageException {
-        return new CutWanted(signed(), (int) number(SyncMessage.MOST_PARTS), numbers());
+    private CutRequest cutRequest() throws MalformedMessageException {
+        return new CutRequest(signed(), (int) number(SyncMessage.MAX_PARTS), numbers());
     }
 
     private CutPart cutPart() throws MalformedMessageException {
         long attempt = signed();
-        int part = (int) number(SyncMessage.MOST_PARTS);
-        int parts = (int) number(SyncMessage.MOST_PARTS);
+        int part = (int) number(SyncMessage.MAX_PARTS);
+        int parts = (int) number(SyncMessage.MAX_PARTS);
         if (part >= parts) {
             throw malformed("the part number " + part + " is out of range for " + parts + " parts");
         }
-        return new CutPart(attempt, part, parts, Body.of(bytes(SyncMessage.LARGEST_PART)));
+        return new CutPart(attempt, part, parts, Body.of(bytes(SyncMessage.MAX_PART_BYTES)));
     }
 
     private Map<ProcessId, Long> numbers() throws MalformedMessageException {
-        int size = count(Integer.MAX_VALUE, LEAST_BYTES_OF_A_NUMBER);
+        int size = count(Integer.MAX_VALUE, MIN_NUMBER_BYTES);
         SortedMap<ProcessId, Long> numbers = new TreeMap<>();
         for (int i = 0; i < size; i++) {
             ProcessId process = process();
@@ -188,9 +188,9 @@ final class SyncReader extends WireReader {
         }
         ProcessId process;
         try {
-            process = SEEN.same(text(ProcessId.LONGEST_NODE_ID), number(Long.MAX_VALUE));
-        } catch (IllegalArgumentException refused) {
-            throw malformed("invalid node id: " + refused.getMessage());
+            process = CACHE.intern(text(ProcessId.LONGEST_NODE_ID), number(Long.MAX_VALUE));
+        } catch (IllegalArgumentException invalid) {
+            throw malformed("invalid node id: " + invalid.getMessage());
         }
         if (process.equals(from)) {
             throw malformed("it encodes its sender in full instead of by reference");
@@ -202,24 +202,24 @@ final class SyncReader extends WireReader {
      * Caches the most recently read processes and topic. No locking is needed, because the values are immutable and a
      * lost entry is simply recreated.
      */
-    private static final class Seen {
+    private static final class InternCache {
 
-        private static final int PLACES = 4_096;
+        private static final int SLOTS = 4_096;
 
-        private final @Nullable ProcessId[] processes = new ProcessId[PLACES];
+        private final @Nullable ProcessId[] processes = new ProcessId[SLOTS];
 
         private String topic = "topic";
 
-        ProcessId same(String node, long incarnation) {
-            int place = (31 * node.hashCode() + Long.hashCode(incarnation)) & PLACES - 1;
-            ProcessId seen = processes[place];
-            if (seen == null
-                    || seen.incarnation() != incarnation
-                    || !seen.nodeId().equals(node)) {
-                seen = new ProcessId(node, incarnation);
-                processes[place] = seen;
+        ProcessId intern(String node, long incarnation) {
+            int slot = (31 * node.hashCode() + Long.hashCode(incarnation)) & SLOTS - 1;
+            ProcessId cached = processes[slot];
+            if (cached == null
+                    || cached.incarnation() != incarnation
+                    || !cached.nodeId().equals(node)) {
+                cached = new ProcessId(node, incarnation);
+                processes[slot] = cached;
             }
-            return seen;
+            return cached;
         }
     }
 }

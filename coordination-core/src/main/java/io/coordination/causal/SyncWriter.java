@@ -2,7 +2,7 @@ package io.coordination.causal;
 
 import io.coordination.ProcessId;
 import io.coordination.causal.SyncMessage.CutPart;
-import io.coordination.causal.SyncMessage.CutWanted;
+import io.coordination.causal.SyncMessage.CutRequest;
 import io.coordination.causal.SyncMessage.Digest;
 import io.coordination.causal.SyncMessage.Forgotten;
 import io.coordination.causal.SyncMessage.Phase;
@@ -10,7 +10,7 @@ import io.coordination.causal.SyncMessage.Presence;
 import io.coordination.causal.SyncMessage.Progress;
 import io.coordination.causal.SyncMessage.Published;
 import io.coordination.causal.SyncMessage.Range;
-import io.coordination.causal.SyncMessage.Wanted;
+import io.coordination.causal.SyncMessage.ResendRequest;
 import io.coordination.channel.Body;
 import io.coordination.channel.WireWriter;
 import java.util.List;
@@ -41,60 +41,60 @@ final class SyncWriter extends WireWriter {
 
     private final ProcessId self;
 
-    private SyncWriter(ProcessId self, int longest, int expected) {
-        super(longest, expected);
+    private SyncWriter(ProcessId self, int maxLength, int expectedLength) {
+        super(maxLength, expectedLength);
         this.self = self;
     }
 
     static Body write(ProcessId self, SyncMessage message) {
         int payload =
                 message instanceof Published published ? published.payload().length() : 0;
-        SyncWriter to = new SyncWriter(self, Body.LONGEST, OVERHEAD + payload);
+        SyncWriter writer = new SyncWriter(self, Body.LONGEST, OVERHEAD + payload);
         if (message instanceof Published published) {
-            to.published(published);
+            writer.published(published);
         } else if (message instanceof Digest digest) {
-            to.digest(digest);
-        } else if (message instanceof Wanted wanted) {
-            to.wanted(wanted);
+            writer.digest(digest);
+        } else if (message instanceof ResendRequest request) {
+            writer.request(request);
         } else if (message instanceof Forgotten forgotten) {
-            to.octet(FORGOTTEN);
-            to.id(forgotten.sender(), forgotten.last());
-        } else if (message instanceof CutWanted wanted) {
-            to.octet(CUT_WANTED);
-            to.signed(wanted.attempt());
-            to.number(wanted.part(), SyncMessage.MOST_PARTS);
-            to.numbers(wanted.delivered());
+            writer.octet(FORGOTTEN);
+            writer.id(forgotten.sender(), forgotten.last());
+        } else if (message instanceof CutRequest request) {
+            writer.octet(CUT_WANTED);
+            writer.signed(request.attempt());
+            writer.number(request.part(), SyncMessage.MAX_PARTS);
+            writer.numbers(request.delivered());
         } else if (message instanceof CutPart part) {
-            to.octet(CUT_PART);
-            to.signed(part.attempt());
-            to.number(part.part(), SyncMessage.MOST_PARTS);
-            to.number(part.parts(), SyncMessage.MOST_PARTS);
-            to.bytes(part.bytes());
+            writer.octet(CUT_PART);
+            writer.signed(part.attempt());
+            writer.number(part.part(), SyncMessage.MAX_PARTS);
+            writer.number(part.parts(), SyncMessage.MAX_PARTS);
+            writer.bytes(part.bytes());
         }
-        return to.body();
+        return writer.body();
     }
 
     static byte[] write(ProcessId self, Cut cut) {
-        SyncWriter to = new SyncWriter(self, SyncMessage.LARGEST_CUT, OVERHEAD);
-        to.numbers(cut.begin());
-        to.numbers(cut.over());
-        to.numbers(cut.delivered());
-        to.number(cut.snapshots().size(), Integer.MAX_VALUE);
+        SyncWriter writer = new SyncWriter(self, SyncMessage.MAX_CUT_BYTES, OVERHEAD);
+        writer.numbers(cut.begin());
+        writer.numbers(cut.terminated());
+        writer.numbers(cut.delivered());
+        writer.number(cut.snapshots().size(), Integer.MAX_VALUE);
         new TreeMap<>(cut.snapshots()).forEach((subscriber, bytes) -> {
-            to.text(subscriber, Topics.LONGEST);
-            to.bytes(bytes);
+            writer.text(subscriber, Topics.MAX_LENGTH);
+            writer.bytes(bytes);
         });
-        return to.toBytes();
+        return writer.toBytes();
     }
 
     private void published(Published message) {
         octet(PUBLISHED);
         id(message.id().sender(), message.id().number());
-        number(message.dependencies().size(), SyncMessage.MOST_PROCESSES);
+        number(message.dependencies().size(), SyncMessage.MAX_PROCESSES);
         for (MessageId dependency : message.dependencies()) {
             id(dependency.sender(), dependency.number());
         }
-        text(message.topic(), Topics.LONGEST);
+        text(message.topic(), Topics.MAX_LENGTH);
         octet(GUARANTEES.indexOf(message.guarantee()));
         bytes(message.payload());
     }
@@ -104,22 +104,22 @@ final class SyncWriter extends WireWriter {
         number(message.to(), Long.MAX_VALUE);
         number(message.number(), Long.MAX_VALUE);
         octet(PHASES.indexOf(message.phase()));
-        number(message.progress().size(), SyncMessage.MOST_PROCESSES);
+        number(message.progress().size(), SyncMessage.MAX_PROCESSES);
         for (Progress progress : message.progress()) {
             process(progress.process());
             octet(PRESENCES.indexOf(progress.presence()));
             number(progress.delivered(), Long.MAX_VALUE);
             near(progress.known(), progress.delivered());
             number(progress.delivered() - progress.handled(), Long.MAX_VALUE);
-            number(progress.delivered() - progress.deliveredAround(), Long.MAX_VALUE);
-            number(progress.handled() - progress.handledAround(), Long.MAX_VALUE);
+            number(progress.delivered() - progress.minDelivered(), Long.MAX_VALUE);
+            number(progress.handled() - progress.minHandled(), Long.MAX_VALUE);
         }
     }
 
-    private void wanted(Wanted message) {
+    private void request(ResendRequest message) {
         octet(WANTED);
         process(message.sender());
-        number(message.ranges().size(), SyncMessage.MOST_RANGES);
+        number(message.ranges().size(), SyncMessage.MAX_RANGES);
         for (Range range : message.ranges()) {
             number(range.first(), Long.MAX_VALUE);
             number(range.last() - range.first(), Long.MAX_VALUE);

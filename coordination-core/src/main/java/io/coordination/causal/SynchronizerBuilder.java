@@ -30,7 +30,7 @@ public final class SynchronizerBuilder {
     Channel channel;
 
     @Nullable
-    KeptDeadLetters kept;
+    KeptDeadLetters keptDeadLetters;
 
     MessageSettings settings = MessageSettings.defaults();
     DeadLetters deadLetters = letter -> {};
@@ -43,7 +43,7 @@ public final class SynchronizerBuilder {
 
     Duration farewell = Duration.ofSeconds(5);
     Map<String, Publishing> topics = Map.of();
-    UnaryOperator<String> keyOfTopic = UnaryOperator.identity();
+    UnaryOperator<String> topicKeyResolver = UnaryOperator.identity();
     Transactions transactions = Transactions.NONE;
 
     @Nullable
@@ -86,7 +86,7 @@ public final class SynchronizerBuilder {
 
     /** Also retains dead letters, so that they can be redelivered to their subscribers. */
     public SynchronizerBuilder keepDeadLetters(KeptDeadLetters value) {
-        kept = Objects.requireNonNull(value, "kept");
+        keptDeadLetters = Objects.requireNonNull(value, "kept");
         return this;
     }
 
@@ -135,10 +135,10 @@ public final class SynchronizerBuilder {
      * @param keyResolver maps a topic to its key in {@code byTopic}; called on the publisher's thread
      */
     public SynchronizerBuilder publishing(
-            Map<String, Publishing> byTopic, UnaryOperator<String> keyOf, Transactions value) {
-        keyOfTopic = Objects.requireNonNull(keyOf, "keyOf");
+            Map<String, Publishing> byTopic, UnaryOperator<String> keyResolver, Transactions value) {
+        topicKeyResolver = Objects.requireNonNull(keyResolver, "keyOf");
         topics = new HashMap<>(byTopic);
-        topics.values().removeIf(how -> how == Publishing.NOW);
+        topics.values().removeIf(publishing -> publishing == Publishing.NOW);
         transactions = Objects.requireNonNull(value, "transactions");
         return this;
     }
@@ -157,11 +157,11 @@ public final class SynchronizerBuilder {
 
     /** {@return an unstarted synchronizer} */
     public CrossInstanceSynchronizer build() {
-        PeerSynchronizer plain = new PeerSynchronizer(this);
-        if (kept != null) {
-            kept.attach(plain);
+        PeerSynchronizer synchronizer = new PeerSynchronizer(this);
+        if (keptDeadLetters != null) {
+            keptDeadLetters.attach(synchronizer);
         }
-        return topics.isEmpty() ? plain : new TransactionalSynchronizer(plain, this);
+        return topics.isEmpty() ? synchronizer : new TransactionalSynchronizer(synchronizer, this);
     }
 
     Observers<MessageObserver> allObservers() {

@@ -6,7 +6,7 @@ import java.util.Objects;
 /** Validates the names of topics and subscribers. */
 final class Topics {
 
-    static final int LONGEST = 128;
+    static final int MAX_LENGTH = 128;
 
     private Topics() {}
 
@@ -14,15 +14,15 @@ final class Topics {
         return require(topic, "A topic");
     }
 
-    static String require(String name, String what) {
-        Objects.requireNonNull(name, what);
-        if (name.isBlank() || name.length() > LONGEST || !isText(name)) {
-            throw new IllegalArgumentException(what + " must have 1 to " + LONGEST + " characters, must not be blank, and must not contain control characters or surrogates," + " but was \"" + LogText.of(name) + "\".");
+    static String require(String name, String description) {
+        Objects.requireNonNull(name, description);
+        if (name.isBlank() || name.length() > MAX_LENGTH || !hasValidCharacters(name)) {
+            throw new IllegalArgumentException(description + " must have 1 to " + MAX_LENGTH + " characters, must not be blank, and must not contain control characters or surrogates," + " but was \"" + LogText.of(name) + "\".");
         }
         return name;
     }
 
-    private static boolean isText(String name) {
+    private static boolean hasValidCharacters(String name) {
         for (int i = 0; i < name.length(); i++) {
             if (Character.isISOControl(name.charAt(i)) || Character.isSurrogate(name.charAt(i))) {
                 return false;

@@ -22,60 +22,60 @@ final class TransactionalSynchronizer implements CrossInstanceSynchronizer {
 
     private final CrossInstanceSynchronizer target;
     private final Map<String, Publishing> topics;
-    private final UnaryOperator<String> keyOfTopic;
+    private final UnaryOperator<String> topicKeyResolver;
     private final Transactions transactions;
     private final Payloads payloads;
     private final CommittedMessages committed;
     private final @Nullable DurableMessages durable;
     private final @Nullable AbandonedMessages abandoned;
-    private final Duration farewell;
+    private final Duration shutdownTimeout;
     private final Executor workers = Workers.onDemand("coordination-end");
 
-    TransactionalSynchronizer(PeerSynchronizer target, SynchronizerBuilder from) {
+    TransactionalSynchronizer(PeerSynchronizer target, SynchronizerBuilder builder) {
         this.target = target;
-        topics = from.topics;
-        keyOfTopic = from.keyOfTopic;
-        transactions = from.transactions;
-        Refusals refusals = new Refusals(from.allObservers());
-        payloads = new Payloads(from.codec, refusals);
-        long bytes = from.settings.unhandledBytes();
+        topics = builder.topics;
+        topicKeyResolver = builder.topicKeyResolver;
+        transactions = builder.transactions;
+        Refusals refusals = new Refusals(builder.allObservers());
+        payloads = new Payloads(builder.codec, refusals);
+        long bytes = builder.settings.unhandledBytes();
         committed = new CommittedMessages(target, refusals, bytes);
         if (topics.containsValue(Publishing.DURABLE)) {
             Outbox outbox =
-                    Objects.requireNonNull(from.outbox, "Durable messages require an outbox: call SynchronizerBuilder.outbox");
-            Scheduler scheduler = from.scheduler != null ? from.scheduler : new SystemScheduler(from.time);
+                    Objects.requireNonNull(builder.outbox, "Durable messages require an outbox: call SynchronizerBuilder.outbox");
+            Scheduler scheduler = builder.scheduler != null ? builder.scheduler : new SystemScheduler(builder.time);
             durable = new DurableMessages(
-                    target, target::isHandledByRunning, refusals, bytes, from.self, outbox, from.time, scheduler);
-            abandoned = new AbandonedMessages(durable, Objects.requireNonNull(from.locks, "locks"));
+                    target, target::isHandledByRunning, refusals, bytes, builder.self, outbox, builder.time, scheduler);
+            abandoned = new AbandonedMessages(durable, Objects.requireNonNull(builder.locks, "locks"));
         } else {
             durable = null;
             abandoned = null;
         }
-        farewell = from.farewell;
+        shutdownTimeout = builder.farewell;
     }
 
     @Override
     public CompletionStage<MessageId> publish(String topic, Object payload, PublishOptions options) {
-        Publishing how = payload instanceof Body ? null : topics.get(keyOfTopic.apply(topic));
-        if (how == null) {
+        Publishing publishing = payload instanceof Body ? null : topics.get(topicKeyResolver.apply(topic));
+        if (publishing == null) {
             return target.publish(topic, payload, options);
         }
-        boolean isDurable = how == Publishing.DURABLE;
-        int longest = isDurable ? Envelope.LARGEST_PAYLOAD : MessageSettings.LARGEST_PAYLOAD;
+        boolean isDurable = publishing == Publishing.DURABLE;
+        int maxPayloadSize = isDurable ? Envelope.MAX_PAYLOAD_BYTES : MessageSettings.LARGEST_PAYLOAD;
         // Serialize before the commit: the caller may modify the payload later, and sees a serialization failure
         // immediately
-        PendingMessage message = new PendingMessage(topic, payloads.write(topic, payload, longest), options);
+        PendingMessage message = new PendingMessage(topic, payloads.write(topic, payload, maxPayloadSize), options);
         return isDurable && durable != null ? publishDurably(durable, message) : publishAfterCommit(message);
     }
 
     private CompletionStage<MessageId> publishAfterCommit(PendingMessage message) {
-        Runnable leave = transactions.afterCompletion(isCommitted -> committed.ended(message, isCommitted));
-        if (leave != null) {
-            message.stage().waitForCommit();
+        Runnable unregister = transactions.afterCompletion(isCommitted -> committed.ended(message, isCommitted));
+        if (unregister != null) {
+            message.stage().bindToCurrentTransaction();
             try {
                 committed.reserve(message);
             } catch (MessageRefusedException refused) {
-                leave.run();
+                unregister.run();
                 throw refused;
             }
         } else if (committed.isEmpty()) {
@@ -91,7 +91,7 @@ final class TransactionalSynchronizer implements CrossInstanceSynchronizer {
     private CompletionStage<MessageId> publishDurably(DurableMessages sender, PendingMessage message) {
         PendingMessage written = sender.write(message);
         if (transactions.afterCompletion(isCommitted -> sender.ended(written, isCommitted)) != null) {
-            message.stage().waitForCommit();
+            message.stage().bindToCurrentTransaction();
         } else {
             sender.add(written);
         }
@@ -126,9 +126,9 @@ final class TransactionalSynchronizer implements CrossInstanceSynchronizer {
     }
 
     private void settle() {
-        committed.settle(farewell);
+        committed.settle(shutdownTimeout);
         if (durable != null) {
-            durable.settle(farewell);
+            durable.settle(shutdownTimeout);
         }
     }
 

@@ -11,12 +11,12 @@ import java.util.List;
  */
 record Transmissions(KnownProcesses processes, Outlet outlet) {
 
-    private static final int BATCH = 32;
+    private static final int BATCH_SIZE = 32;
 
     /** The delay before retrying a link that is full. */
-    private static final long NO_ROOM_PAUSE = 2_000_000;
+    private static final long FULL_LINK_RETRY_NANOS = 2_000_000;
 
-    void toAll(long now) {
+    void pushToAll(long now) {
         for (RemoteProcess remote : processes.remotes.values()) {
             to(remote, now);
         }
@@ -27,7 +27,7 @@ record Transmissions(KnownProcesses processes, Outlet outlet) {
         List<ProcessId> upToDate = new ArrayList<>(processes.remotes.size());
         for (RemoteProcess remote : processes.remotes.values()) {
             boolean isNext = remote.pushed == last.id().number() - 1;
-            if (remote.linked && remote.isJoined() && !remote.isPushing && isNext && remote.pushAgainAt <= now) {
+            if (remote.linked && remote.isJoined() && !remote.isPushing && isNext && remote.nextPushAt <= now) {
                 remote.pushed++;
                 upToDate.add(remote.process);
             } else {
@@ -43,8 +43,8 @@ record Transmissions(KnownProcesses processes, Outlet outlet) {
         if (!remote.linked || !remote.isJoined() || remote.isPushing || remote.pushed >= processes.own.known()) {
             return;
         }
-        if (remote.pushAgainAt > now) {
-            outlet.wakeBy(remote.pushAgainAt);
+        if (remote.nextPushAt > now) {
+            outlet.wakeBy(remote.nextPushAt);
         } else {
             remote.isPushing = true;
             outlet.push(remote.process);
@@ -59,7 +59,7 @@ record Transmissions(KnownProcesses processes, Outlet outlet) {
         }
         remote.pushed = Math.max(remote.pushed, processes.own.forgotten());
         List<Published> batch = new ArrayList<>();
-        while (remote.linked && batch.size() < BATCH) {
+        while (remote.linked && batch.size() < BATCH_SIZE) {
             Published message = processes.own.get(remote.pushed + batch.size() + 1);
             if (message == null) {
                 break;
@@ -71,7 +71,7 @@ record Transmissions(KnownProcesses processes, Outlet outlet) {
     }
 
     /** Records that the link has accepted the local messages up to {@code last}, and whether it is now full. */
-    void taken(ProcessId to, long last, boolean isFull, long now) {
+    void accepted(ProcessId to, long last, boolean isFull, long now) {
         RemoteProcess remote = processes.remotes.get(to);
         if (remote != null) {
             remote.pushed = Math.max(remote.pushed, last);
@@ -92,8 +92,8 @@ record Transmissions(KnownProcesses processes, Outlet outlet) {
     }
 
     private void pause(RemoteProcess remote, long now) {
-        remote.pushAgainAt = now + NO_ROOM_PAUSE;
-        outlet.wakeBy(remote.pushAgainAt);
+        remote.nextPushAt = now + FULL_LINK_RETRY_NANOS;
+        outlet.wakeBy(remote.nextPushAt);
     }
 
     /**
@@ -103,13 +103,13 @@ record Transmissions(KnownProcesses processes, Outlet outlet) {
     void relay(Published message) {
         ProcessId sender = message.id().sender();
         for (RemoteProcess to : processes.remotes.values()) {
-            if (to.lacksLinkTo(sender) && isFirst(sender, to)) {
+            if (to.lacksLinkTo(sender) && isFirstRelay(sender, to)) {
                 outlet.send(to.process, message);
             }
         }
     }
 
-    private boolean isFirst(ProcessId sender, RemoteProcess to) {
+    private boolean isFirstRelay(ProcessId sender, RemoteProcess to) {
         for (RemoteProcess other : processes.remotes.headMap(processes.self).values()) {
             if (other.linked && other.isLinkedTo(sender) && to.isLinkedTo(other.process)) {
                 return false;

@@ -71,8 +71,8 @@ public final class VectorClock {
 
     /** {@return the number of known events of a member, or 0 if there are none} */
     public long get(String member) {
-        int at = Arrays.binarySearch(names, member);
-        return at < 0 ? 0 : counts[at];
+        int index = Arrays.binarySearch(names, member);
+        return index < 0 ? 0 : counts[index];
     }
 
     /** {@return a copy of this clock with the count of a member incremented} */
@@ -83,32 +83,32 @@ public final class VectorClock {
     /** {@return a copy of this clock with the given non-negative count for a member} */
     public VectorClock with(String member, long count) {
         requireCount(member, count);
-        int at = Arrays.binarySearch(names, member);
-        if (at >= 0) {
+        int index = Arrays.binarySearch(names, member);
+        if (index >= 0) {
             long[] changed = counts.clone();
-            changed[at] = count;
+            changed[index] = count;
             return new VectorClock(names, changed);
         }
         requireName(member);
-        int to = -at - 1;
-        String[] moreNames = new String[names.length + 1];
-        long[] moreCounts = new long[names.length + 1];
-        System.arraycopy(names, 0, moreNames, 0, to);
-        System.arraycopy(counts, 0, moreCounts, 0, to);
-        moreNames[to] = member;
-        moreCounts[to] = count;
-        System.arraycopy(names, to, moreNames, to + 1, names.length - to);
-        System.arraycopy(counts, to, moreCounts, to + 1, names.length - to);
-        return new VectorClock(moreNames, moreCounts);
+        int insertionPoint = -index - 1;
+        String[] newNames = new String[names.length + 1];
+        long[] newCounts = new long[names.length + 1];
+        System.arraycopy(names, 0, newNames, 0, insertionPoint);
+        System.arraycopy(counts, 0, newCounts, 0, insertionPoint);
+        newNames[insertionPoint] = member;
+        newCounts[insertionPoint] = count;
+        System.arraycopy(names, insertionPoint, newNames, insertionPoint + 1, names.length - insertionPoint);
+        System.arraycopy(counts, insertionPoint, newCounts, insertionPoint + 1, names.length - insertionPoint);
+        return new VectorClock(newNames, newCounts);
     }
 
     /** Like {@link #with}, but may modify this clock. Use only on a new clock that has not been shared yet. */
     VectorClock overwrite(String member, long count) {
-        int at = Arrays.binarySearch(names, member);
-        if (at < 0) {
+        int index = Arrays.binarySearch(names, member);
+        if (index < 0) {
             return with(member, count);
         }
-        counts[at] = count;
+        counts[index] = count;
         return this;
     }
 
@@ -117,23 +117,23 @@ public final class VectorClock {
      * clocks that still count that member.
      */
     public VectorClock without(String member) {
-        int at = Arrays.binarySearch(names, member);
-        if (at < 0) {
+        int index = Arrays.binarySearch(names, member);
+        if (index < 0) {
             return this;
         }
-        String[] fewerNames = new String[names.length - 1];
-        long[] fewerCounts = new long[names.length - 1];
-        System.arraycopy(names, 0, fewerNames, 0, at);
-        System.arraycopy(counts, 0, fewerCounts, 0, at);
-        System.arraycopy(names, at + 1, fewerNames, at, fewerNames.length - at);
-        System.arraycopy(counts, at + 1, fewerCounts, at, fewerNames.length - at);
-        return new VectorClock(fewerNames, fewerCounts);
+        String[] remainingNames = new String[names.length - 1];
+        long[] remainingCounts = new long[names.length - 1];
+        System.arraycopy(names, 0, remainingNames, 0, index);
+        System.arraycopy(counts, 0, remainingCounts, 0, index);
+        System.arraycopy(names, index + 1, remainingNames, index, remainingNames.length - index);
+        System.arraycopy(counts, index + 1, remainingCounts, index, remainingNames.length - index);
+        return new VectorClock(remainingNames, remainingCounts);
     }
 
     /** {@return a clock with the higher count of each member} */
     public VectorClock merge(VectorClock other) {
         if (names == other.names) {
-            return mergeOfSameMembers(other);
+            return mergeSameMembers(other);
         }
         if (other.counts.length == 0) {
             return this;
@@ -142,12 +142,12 @@ public final class VectorClock {
             return other;
         }
         if (Arrays.equals(names, other.names)) {
-            return mergeOfSameMembers(other);
+            return mergeSameMembers(other);
         }
-        return mergeOfOtherMembers(other);
+        return mergeDifferentMembers(other);
     }
 
-    private VectorClock mergeOfSameMembers(VectorClock other) {
+    private VectorClock mergeSameMembers(VectorClock other) {
         long[] merged = new long[counts.length];
         for (int i = 0; i < merged.length; i++) {
             merged[i] = Math.max(counts[i], other.counts[i]);
@@ -155,7 +155,7 @@ public final class VectorClock {
         return new VectorClock(names, merged);
     }
 
-    private VectorClock mergeOfOtherMembers(VectorClock other) {
+    private VectorClock mergeDifferentMembers(VectorClock other) {
         String[] allNames = new String[names.length + other.names.length];
         long[] allCounts = new long[allNames.length];
         int size = 0;
@@ -176,24 +176,24 @@ public final class VectorClock {
     /** {@return how this clock relates to another one: {@link ClockOrder#BEFORE} if this one happens before it} */
     public ClockOrder compare(VectorClock other) {
         boolean less = false;
-        boolean more = false;
+        boolean greater = false;
         if (names == other.names) {
             for (int i = 0; i < counts.length; i++) {
                 less |= counts[i] < other.counts[i];
-                more |= counts[i] > other.counts[i];
+                greater |= counts[i] > other.counts[i];
             }
-            return ClockOrder.of(less, more);
+            return ClockOrder.of(less, greater);
         }
         int i = 0;
         int j = 0;
         while (i < names.length || j < other.names.length) {
             int order = order(other, i, j);
-            long mine = order <= 0 ? counts[i++] : 0;
-            long others = order >= 0 ? other.counts[j++] : 0;
-            less |= mine < others;
-            more |= mine > others;
+            long thisCount = order <= 0 ? counts[i++] : 0;
+            long otherCount = order >= 0 ? other.counts[j++] : 0;
+            less |= thisCount < otherCount;
+            greater |= thisCount > otherCount;
         }
-        return ClockOrder.of(less, more);
+        return ClockOrder.of(less, greater);
     }
 
     /** Compares name {@code i} of this clock with name {@code j} of the other clock. A missing name sorts last. */

@@ -30,7 +30,7 @@ public final class VectorClockManager<M> {
     public static final int USUAL_ROOM = 1_024;
 
     private final String self;
-    private final int room;
+    private final int capacity;
     private final ReentrantLock lock = new ReentrantLock();
     private final CausalOrder<String> order = new CausalOrder<>();
 
@@ -38,7 +38,7 @@ public final class VectorClockManager<M> {
     private final Map<String, Map<Long, Stamped<M>>> buffered = new HashMap<>();
 
     /** The members that have left. Late messages may still refer to them. */
-    private final Set<String> gone = new HashSet<>();
+    private final Set<String> departed = new HashSet<>();
 
     private VectorClock clock;
     private int size;
@@ -52,12 +52,12 @@ public final class VectorClockManager<M> {
     }
 
     /** Creates a manager that holds back at most the given number of messages. */
-    public VectorClockManager(String self, Collection<String> members, int room) {
-        if (room < 1) {
-            throw new IllegalArgumentException("The capacity must be at least 1 message, but was " + room + ".");
+    public VectorClockManager(String self, Collection<String> members, int capacity) {
+        if (capacity < 1) {
+            throw new IllegalArgumentException("The capacity must be at least 1 message, but was " + capacity + ".");
         }
         this.self = Objects.requireNonNull(self, "self");
-        this.room = room;
+        this.capacity = capacity;
         clock = VectorClock.among(members).with(self, 0);
         members.forEach(this::add);
         add(self);
@@ -71,7 +71,7 @@ public final class VectorClockManager<M> {
     public void add(String member) {
         Objects.requireNonNull(member, "member");
         locked(() -> {
-            if (gone.contains(member)) {
+            if (departed.contains(member)) {
                 throw new IllegalArgumentException(
                         "\"" + member + "\" has left permanently. If it has returned, it must use a different name.");
             }
@@ -94,7 +94,7 @@ public final class VectorClockManager<M> {
             if (dropped == null) {
                 return List.of();
             }
-            gone.add(member);
+            departed.add(member);
             size -= dropped.size();
             Deliverer deliverer = new Deliverer();
             order.removeWaitingFor(member).forEach(waiting -> order.advance(waiting, deliverer));
@@ -130,20 +130,20 @@ public final class VectorClockManager<M> {
         Objects.requireNonNull(message, "message");
         return locked(() -> {
             long number = stamp.get(sender);
-            Why why = whyNot(sender, stamp, number);
-            if (why != null) {
-                return new Refused<>(why);
+            Why reason = refusalReason(sender, stamp, number);
+            if (reason != null) {
+                return new Refused<>(reason);
             }
-            Map<Long, Stamped<M>> ofSender = bufferedOf(sender);
-            if (number <= clock.get(sender) || ofSender.containsKey(number)) {
+            Map<Long, Stamped<M>> senderBuffer = bufferOf(sender);
+            if (number <= clock.get(sender) || senderBuffer.containsKey(number)) {
                 return new Duplicate<>();
             }
             boolean isNext = number == clock.get(sender) + 1;
             Buffered<M> missing = isNext ? missing(sender, stamp) : new Buffered<>(sender, clock.get(sender) + 1);
-            if (missing != null && size >= room) {
+            if (missing != null && size >= capacity) {
                 return new Refused<>(Why.NO_ROOM);
             }
-            ofSender.put(number, new Stamped<>(stamp, message));
+            senderBuffer.put(number, new Stamped<>(stamp, message));
             size++;
             Deliverer deliverer = new Deliverer();
             order.advance(sender, deliverer);
@@ -151,12 +151,12 @@ public final class VectorClockManager<M> {
         });
     }
 
-    private @Nullable Why whyNot(String sender, VectorClock stamp, long number) {
+    private @Nullable Why refusalReason(String sender, VectorClock stamp, long number) {
         if (!buffered.containsKey(sender)) {
             return Why.UNKNOWN_MEMBER;
         }
         for (String member : stamp.entries().keySet()) {
-            if (!buffered.containsKey(member) && !gone.contains(member)) {
+            if (!buffered.containsKey(member) && !departed.contains(member)) {
                 return Why.UNKNOWN_MEMBER;
             }
         }
@@ -174,14 +174,14 @@ public final class VectorClockManager<M> {
         return null;
     }
 
-    private Map<Long, Stamped<M>> bufferedOf(String member) {
+    private Map<Long, Stamped<M>> bufferOf(String member) {
         return Objects.requireNonNull(buffered.get(member), member);
     }
 
-    private <T> T locked(Supplier<T> step) {
+    private <T> T locked(Supplier<T> action) {
         lock.lock();
         try {
-            return step.get();
+            return action.get();
         } finally {
             lock.unlock();
         }
@@ -196,8 +196,8 @@ public final class VectorClockManager<M> {
 
         @Override
         public boolean hasNext(String sender) {
-            Map<Long, Stamped<M>> ofSender = buffered.get(sender);
-            return ofSender != null && ofSender.containsKey(clock.get(sender) + 1);
+            Map<Long, Stamped<M>> senderBuffer = buffered.get(sender);
+            return senderBuffer != null && senderBuffer.containsKey(clock.get(sender) + 1);
         }
 
         @Override
@@ -210,12 +210,12 @@ public final class VectorClockManager<M> {
         public void deliver(String sender) {
             delivered.add(next(sender).message());
             clock = clock.next(sender);
-            bufferedOf(sender).remove(clock.get(sender));
+            bufferOf(sender).remove(clock.get(sender));
             size--;
         }
 
         private Stamped<M> next(String sender) {
-            return Objects.requireNonNull(bufferedOf(sender).get(clock.get(sender) + 1), sender);
+            return Objects.requireNonNull(bufferOf(sender).get(clock.get(sender) + 1), sender);
         }
     }
 }

@@ -33,7 +33,7 @@ public final class ChannelCounts {
         return dialFailures.sum();
     }
 
-    LongAdder count(Enum<?> of) {
-        return counts.computeIfAbsent(of, unused -> new LongAdder());
+    LongAdder count(Enum<?> key) {
+        return counts.computeIfAbsent(key, unused -> new LongAdder());
     }
 }

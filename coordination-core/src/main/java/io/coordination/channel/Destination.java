@@ -9,10 +9,10 @@ import java.util.regex.Pattern;
  */
 public record Destination(String name) {
 
-    private static final Pattern SHAPE = Pattern.compile("[a-z0-9-]{1,32}");
+    private static final Pattern NAME_PATTERN = Pattern.compile("[a-z0-9-]{1,32}");
 
     public Destination {
-        if (!SHAPE.matcher(name).matches()) {
+        if (!NAME_PATTERN.matcher(name).matches()) {
             throw new IllegalArgumentException("A destination must consist of 1 to 32 lowercase letters, digits and hyphens.");
         }
     }

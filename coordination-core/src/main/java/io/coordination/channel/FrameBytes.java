@@ -21,9 +21,9 @@ public final class FrameBytes extends WireReader {
     private static final int MAXIMUM_FRAMES = 4_096;
 
     /** Enough for the kind, number, destination and length of a message. */
-    private static final int HEAD_BYTES = 48;
+    private static final int HEADER_BYTES = 48;
 
-    private static final int LONGEST_TEXT = 8_192;
+    private static final int MAX_TEXT_LENGTH = 8_192;
     private static final int HELLO = 0;
     private static final int WELCOME = 1;
     private static final int PROOF = 2;
@@ -35,7 +35,7 @@ public final class FrameBytes extends WireReader {
     private static final int PONG = 8;
 
     /** The destination of the previous message, which the next message is likely to share. */
-    private @Nullable Destination last;
+    private @Nullable Destination lastDestination;
 
     private FrameBytes(byte[] bytes, int offset, int length) {
         super(bytes, offset, length);
@@ -48,7 +48,7 @@ public final class FrameBytes extends WireReader {
     public static int endOfGroup(List<Frame> frames, int first, int maximumBytes) {
         int end = first;
         for (int bytes = 0; end < frames.size(); end++) {
-            bytes += HEAD_BYTES
+            bytes += HEADER_BYTES
                     + (frames.get(end) instanceof Frame.Message message
                             ? message.body().length()
                             : 0);
@@ -61,66 +61,66 @@ public final class FrameBytes extends WireReader {
 
     /** {@return the encoded frames} */
     public static byte[] write(List<Frame> frames) {
-        WireWriter to = new WireWriter(LONGEST);
-        frames.forEach(frame -> write(frame, to));
-        return to.toBytes();
+        WireWriter writer = new WireWriter(LONGEST);
+        frames.forEach(frame -> write(frame, writer));
+        return writer.toBytes();
     }
 
-    static void write(Frame frame, WireWriter to) {
+    static void write(Frame frame, WireWriter writer) {
         if (frame instanceof Frame.Hello hello) {
-            to.octet(HELLO);
-            write(hello.greeting(), to);
+            writer.octet(HELLO);
+            write(hello.greeting(), writer);
         } else if (frame instanceof Frame.Welcome welcome) {
-            to.octet(WELCOME);
-            write(welcome.greeting(), to);
-            to.text(welcome.proof(), LONGEST_TEXT);
+            writer.octet(WELCOME);
+            write(welcome.greeting(), writer);
+            writer.text(welcome.proof(), MAX_TEXT_LENGTH);
         } else if (frame instanceof Frame.Proof proof) {
-            to.octet(PROOF);
-            to.text(proof.proof(), LONGEST_TEXT);
+            writer.octet(PROOF);
+            writer.text(proof.proof(), MAX_TEXT_LENGTH);
         } else if (frame instanceof Frame.Accepted) {
-            to.octet(ACCEPTED);
-        } else if (frame instanceof Frame.Refused refused) {
-            to.octet(REFUSED);
-            to.text(refused.reason(), LONGEST_TEXT);
+            writer.octet(ACCEPTED);
+        } else if (frame instanceof Frame.Refused invalid) {
+            writer.octet(REFUSED);
+            writer.text(invalid.reason(), MAX_TEXT_LENGTH);
         } else if (frame instanceof Frame.Message message) {
-            to.octet(MESSAGE);
-            to.signed(message.number());
-            to.text(message.destination().name(), LONGEST_TEXT);
-            to.bytes(message.body());
+            writer.octet(MESSAGE);
+            writer.signed(message.number());
+            writer.text(message.destination().name(), MAX_TEXT_LENGTH);
+            writer.bytes(message.body());
         } else if (frame instanceof Frame.Acknowledged acknowledged) {
-            to.octet(ACKNOWLEDGED);
-            to.signed(acknowledged.number());
+            writer.octet(ACKNOWLEDGED);
+            writer.signed(acknowledged.number());
         } else if (frame instanceof Frame.Ping ping) {
-            to.octet(PING);
-            to.signed(ping.stamp());
+            writer.octet(PING);
+            writer.signed(ping.stamp());
         } else if (frame instanceof Frame.Pong pong) {
-            to.octet(PONG);
-            to.signed(pong.echo());
-            to.signed(pong.wallMicros());
+            writer.octet(PONG);
+            writer.signed(pong.echo());
+            writer.signed(pong.wallMicros());
         }
     }
 
-    private static void write(Greeting greeting, WireWriter to) {
-        to.number(greeting.fields().size(), Greeting.MOST_FIELDS);
+    private static void write(Greeting greeting, WireWriter writer) {
+        writer.number(greeting.fields().size(), Greeting.MOST_FIELDS);
         greeting.fields().forEach((name, value) -> {
-            to.text(name, LONGEST_TEXT);
-            to.text(value, LONGEST_TEXT);
+            writer.text(name, MAX_TEXT_LENGTH);
+            writer.text(value, MAX_TEXT_LENGTH);
         });
     }
 
     /** {@return the frames decoded from the given slice of an array} Their bodies are not copied. */
     public static List<Frame> read(byte[] bytes, int offset, int length) throws MalformedMessageException {
-        FrameBytes from = new FrameBytes(bytes, offset, length);
+        FrameBytes reader = new FrameBytes(bytes, offset, length);
         List<Frame> frames = new ArrayList<>();
         try {
-            while (from.hasMore()) {
+            while (reader.hasMore()) {
                 if (frames.size() == MAXIMUM_FRAMES) {
-                    throw from.malformed("it has more than " + MAXIMUM_FRAMES + " frames");
+                    throw reader.malformed("it has more than " + MAXIMUM_FRAMES + " frames");
                 }
-                frames.add(from.frame());
+                frames.add(reader.frame());
             }
-        } catch (IllegalArgumentException refused) {
-            throw from.malformed(String.valueOf(refused.getMessage()));
+        } catch (IllegalArgumentException invalid) {
+            throw reader.malformed(String.valueOf(invalid.getMessage()));
         }
         return frames;
     }
@@ -128,10 +128,10 @@ public final class FrameBytes extends WireReader {
     private Frame frame() throws MalformedMessageException {
         return switch (choice(PONG)) {
             case HELLO -> new Frame.Hello(greeting());
-            case WELCOME -> new Frame.Welcome(greeting(), text(LONGEST_TEXT));
-            case PROOF -> new Frame.Proof(text(LONGEST_TEXT));
+            case WELCOME -> new Frame.Welcome(greeting(), text(MAX_TEXT_LENGTH));
+            case PROOF -> new Frame.Proof(text(MAX_TEXT_LENGTH));
             case ACCEPTED -> new Frame.Accepted();
-            case REFUSED -> new Frame.Refused(text(LONGEST_TEXT));
+            case REFUSED -> new Frame.Refused(text(MAX_TEXT_LENGTH));
             case MESSAGE -> new Frame.Message(signed(), destination(), body(Body.LONGEST));
             case ACKNOWLEDGED -> new Frame.Acknowledged(signed());
             case PING -> new Frame.Ping(signed());
@@ -140,16 +140,16 @@ public final class FrameBytes extends WireReader {
     }
 
     private Destination destination() throws MalformedMessageException {
-        if (last == null || !skipText(last.name())) {
-            last = new Destination(text(LONGEST_TEXT));
+        if (lastDestination == null || !skipText(lastDestination.name())) {
+            lastDestination = new Destination(text(MAX_TEXT_LENGTH));
         }
-        return last;
+        return lastDestination;
     }
 
     private Greeting greeting() throws MalformedMessageException {
         Map<String, String> fields = new TreeMap<>();
-        for (int left = count(Greeting.MOST_FIELDS, 2); left > 0; left--) {
-            fields.put(text(LONGEST_TEXT), text(LONGEST_TEXT));
+        for (int remaining = count(Greeting.MOST_FIELDS, 2); remaining > 0; remaining--) {
+            fields.put(text(MAX_TEXT_LENGTH), text(MAX_TEXT_LENGTH));
         }
         return Greeting.of(fields);
     }

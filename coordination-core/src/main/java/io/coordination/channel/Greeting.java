@@ -38,8 +38,8 @@ public record Greeting(SortedMap<String, String> fields) {
             throw new IllegalArgumentException(
                     "A greeting must have at most " + MOST_FIELDS + " fields, but had " + fields.size() + ".");
         }
-        fields.keySet().forEach(Greeting::requireFine);
-        fields.values().forEach(Greeting::requireFine);
+        fields.keySet().forEach(Greeting::requireValid);
+        fields.values().forEach(Greeting::requireValid);
     }
 
     /** {@return a greeting with the given fields, which may be in any order} */
@@ -47,7 +47,7 @@ public record Greeting(SortedMap<String, String> fields) {
         return new Greeting(new TreeMap<>(fields));
     }
 
-    private static void requireFine(String text) {
+    private static void requireValid(String text) {
         if (text.length() > LONGEST_FIELD || text.chars().anyMatch(Character::isISOControl)) {
             throw new IllegalArgumentException(
                     "A greeting field must have at most " + LONGEST_FIELD + " characters and no control characters.");

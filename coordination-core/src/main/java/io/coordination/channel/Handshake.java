@@ -23,12 +23,12 @@ final class Handshake {
     /** The number of receiver names that fit into one greeting field. */
     private static final int MAXIMUM_RECEIVERS = 31;
 
-    private final LinkIdentity own;
+    private final LinkIdentity local;
     private final String node;
     private @Nullable Greeting dialer;
     private @Nullable Greeting acceptor;
-    private @Nullable Greeting theirs;
-    private @Nullable ProcessId other;
+    private @Nullable Greeting remoteGreeting;
+    private @Nullable ProcessId remoteProcess;
     private @Nullable Secret secret;
 
     /** The discovered contact, or null for a link between listed instances. */
@@ -37,18 +37,18 @@ final class Handshake {
     private boolean isCertified;
     int version;
     int rank;
-    private Moment greeted = new Moment(0, 0);
+    private Moment helloSentAt = new Moment(0, 0);
 
-    Handshake(LinkIdentity own) {
-        this.own = own;
-        this.node = own.self().nodeId();
-        this.secret = own.secret();
+    Handshake(LinkIdentity local) {
+        this.local = local;
+        this.node = local.self().nodeId();
+        this.secret = local.secret();
     }
 
     /** Refuses a pipe that has neither certificates nor a secret. */
-    void requireProvable(boolean certified) throws LinkRefusedException {
+    void requireAuthentication(boolean certified) throws LinkRefusedException {
         isCertified = certified;
-        if (secret == null && own.contacts() == null && !certified) {
+        if (secret == null && local.contacts() == null && !certified) {
             throw new LinkRefusedException(
                     Cause.SECRET,
                     "it presented no certificate, and no secret is configured." + " Set coordination.peers.secret, or set coordination.peers.ssl.bundle and use wss" + " addresses.");
@@ -56,37 +56,37 @@ final class Handshake {
     }
 
     Frame.Hello hello(Moment now) throws LinkRefusedException {
-        Route route = own.route();
+        Route route = local.route();
         if (route != null) {
-            find(Objects.requireNonNull(route.process));
+            resolveContact(Objects.requireNonNull(route.process));
         }
-        greeted = now;
+        helloSentAt = now;
         dialer = greeting(now);
         return new Frame.Hello(dialer);
     }
 
-    Frame.Proof answer(Frame.Welcome welcome, String expected, Moment now) throws LinkRefusedException {
+    Frame.Proof respond(Frame.Welcome welcome, String expected, Moment now) throws LinkRefusedException {
         acceptor = welcome.greeting();
-        Route route = own.route();
+        Route route = local.route();
         rank = route != null ? route.rank : Route.direction(node, expected);
-        require(welcome.proof(), Role.ACCEPTOR);
-        learn(acceptor);
+        verifyProof(welcome.proof(), Role.ACCEPTOR);
+        readGreeting(acceptor);
         if (!process().nodeId().equals(expected)) {
             throw new LinkRefusedException(
                     Cause.IDENTITY,
                     "it is " + process().nodeId() + " and not " + expected + ". Give each instance its own address in coordination.peers.members.");
         }
         requireContact(acceptor);
-        requireClock(acceptor, greeted, now);
+        requireClock(acceptor, helloSentAt, now);
         return new Frame.Proof(proof(Role.DIALER));
     }
 
-    Frame.Welcome answer(Frame.Hello hello, Moment now) throws LinkRefusedException {
+    Frame.Welcome respond(Frame.Hello hello, Moment now) throws LinkRefusedException {
         dialer = hello.greeting();
         // Refuse before checking the proof: none of this is secret, and the reason helps to fix the configuration
-        learn(dialer);
+        readGreeting(dialer);
         requireClock(dialer, null, now);
-        if (own.contacts() != null) {
+        if (local.contacts() != null) {
             acceptDiscovered(dialer);
         } else {
             rank = Route.direction(process().nodeId(), node);
@@ -97,24 +97,24 @@ final class Handshake {
 
     private void acceptDiscovered(Greeting hello) throws LinkRefusedException {
         String to = hello.fields().getOrDefault(Greeting.TO, "a listed member");
-        if (!to.equals(own.self().toString())) {
-            String reason = process() + " expected " + to + " at an address that now belongs to " + own.self() + ".";
+        if (!to.equals(local.self().toString())) {
+            String reason = process() + " expected " + to + " at an address that now belongs to " + local.self() + ".";
             // The dialer has not learned of a restart yet
             throw to.startsWith(node + "/")
-                    ? LinkRefusedException.forNow(reason)
+                    ? LinkRefusedException.temporary(reason)
                     : new LinkRefusedException(
                             Cause.IDENTITY,
                             reason + " If this persists, give each instance its own" + " coordination.peers.advertise.");
         }
         rank = hello.required(Greeting.RANK, Integer::valueOf);
-        find(process());
+        resolveContact(process());
         requireContact(hello);
     }
 
-    private void find(ProcessId process) throws LinkRefusedException {
-        Contact found = Objects.requireNonNull(own.contacts()).apply(process);
+    private void resolveContact(ProcessId process) throws LinkRefusedException {
+        Contact found = Objects.requireNonNull(local.contacts()).apply(process);
         if (found == null) {
-            throw LinkRefusedException.forNow(own.self() + " has not found " + process + " in its store.");
+            throw LinkRefusedException.temporary(local.self() + " has not found " + process + " in its store.");
         } else if (found.encryption() instanceof Encryption.Impossible impossible) {
             throw new LinkRefusedException(Cause.SECRET, impossible.reason());
         } else if (found.encryption() instanceof Encryption.Legacy legacy
@@ -129,11 +129,11 @@ final class Handshake {
     }
 
     /** Refuses a greeting that contradicts the registration of the remote end. */
-    private void requireContact(Greeting theirs) throws LinkRefusedException {
+    private void requireContact(Greeting remoteGreeting) throws LinkRefusedException {
         if (contact != null && !contact.process().equals(process())) {
             throw new LinkRefusedException(
                     Cause.IDENTITY, "it is " + process() + " and not " + contact.process() + ".");
-        } else if (isLegacy() && theirs.fields().containsKey(Greeting.TLS)) {
+        } else if (isLegacy() && remoteGreeting.fields().containsKey(Greeting.TLS)) {
             throw new LinkRefusedException(
                     Cause.SECRET,
                     "it supports TLS, but its registration has no TLS key." + " Find out who changed the registration in the store.");
@@ -152,32 +152,32 @@ final class Handshake {
     }
 
     /** Returns the cipher to use once the link has been accepted. */
-    LinkCipher cipherAfterAcceptance(Role role, LinkCipher before) {
+    LinkCipher cipherAfterAcceptance(Role role, LinkCipher previous) {
         return contact == null || contact.encryption() instanceof Encryption.Tls
-                ? before
+                ? previous
                 : new LegacyCipher(
                         contact.secret(), role, Objects.requireNonNull(dialer), Objects.requireNonNull(acceptor));
     }
 
     void check(Frame.Proof proof) throws LinkRefusedException {
-        require(proof.proof(), Role.DIALER);
+        verifyProof(proof.proof(), Role.DIALER);
     }
 
     ProcessId process() {
-        return Objects.requireNonNull(other);
+        return Objects.requireNonNull(remoteProcess);
     }
 
-    boolean isWithDiscovered() {
-        return own.contacts() != null;
+    boolean usesDiscovery() {
+        return local.contacts() != null;
     }
 
     boolean isSameGroup() {
-        return own.group().equals(Objects.requireNonNull(theirs).fields().get(Greeting.GROUP));
+        return local.group().equals(Objects.requireNonNull(remoteGreeting).fields().get(Greeting.GROUP));
     }
 
     /** Returns the names of the destinations for which the remote end has a receiver. */
     List<String> receivers() {
-        return List.of(Objects.requireNonNull(theirs)
+        return List.of(Objects.requireNonNull(remoteGreeting)
                 .fields()
                 .getOrDefault(Greeting.RECEIVERS, "")
                 .split(",", -1));
@@ -185,18 +185,18 @@ final class Handshake {
 
     private Greeting greeting(Moment now) {
         Map<String, String> fields = new LinkedHashMap<>();
-        fields.put(Greeting.CLUSTER, own.cluster());
+        fields.put(Greeting.CLUSTER, local.cluster());
         fields.put(Greeting.NODE, node);
-        fields.put(Greeting.INCARNATION, Long.toString(own.self().incarnation()));
-        fields.put(Greeting.GROUP, own.group());
+        fields.put(Greeting.INCARNATION, Long.toString(local.self().incarnation()));
+        fields.put(Greeting.GROUP, local.group());
         fields.put(
-                Greeting.VERSIONS, own.versions().stream().map(String::valueOf).collect(Collectors.joining(",")));
+                Greeting.VERSIONS, local.versions().stream().map(String::valueOf).collect(Collectors.joining(",")));
         fields.put(Greeting.CLOCK, Long.toString(now.micros()));
-        fields.put(Greeting.NONCE, own.nonces().get());
-        if (!own.receivers().isEmpty()) {
+        fields.put(Greeting.NONCE, local.nonces().get());
+        if (!local.receivers().isEmpty()) {
             fields.put(
                     Greeting.RECEIVERS,
-                    own.receivers().stream()
+                    local.receivers().stream()
                             .map(Destination::name)
                             .sorted()
                             .limit(MAXIMUM_RECEIVERS)
@@ -207,7 +207,7 @@ final class Handshake {
             // legacy cipher.
             fields.put(Greeting.TLS, "1.3");
         }
-        Route route = own.route();
+        Route route = local.route();
         if (route != null) {
             fields.put(Greeting.TO, String.valueOf(route.process));
             fields.put(Greeting.RANK, Integer.toString(route.rank));
@@ -215,35 +215,35 @@ final class Handshake {
         return Greeting.of(fields);
     }
 
-    private void learn(Greeting theirs) throws LinkRefusedException {
-        this.theirs = theirs;
-        String cluster = theirs.required(Greeting.CLUSTER);
-        if (!cluster.equals(own.cluster())) {
+    private void readGreeting(Greeting remoteGreeting) throws LinkRefusedException {
+        this.remoteGreeting = remoteGreeting;
+        String cluster = remoteGreeting.required(Greeting.CLUSTER);
+        if (!cluster.equals(local.cluster())) {
             throw new LinkRefusedException(
                     Cause.CLUSTER,
-                    "it belongs to cluster \"" + cluster + "\", but " + node + " belongs to \"" + own.cluster() + (own.contacts() != null ? "\". The address now belongs to another application." + " If this persists, check coordination.peers.advertise." : "\". Give all instances the same coordination.peers.cluster, or change the members" + " of this instance."));
+                    "it belongs to cluster \"" + cluster + "\", but " + node + " belongs to \"" + local.cluster() + (local.contacts() != null ? "\". The address now belongs to another application." + " If this persists, check coordination.peers.advertise." : "\". Give all instances the same coordination.peers.cluster, or change the members" + " of this instance."));
         }
-        other = theirs.process();
-        theirs.required(Greeting.NONCE);
-        version = highestCommon(theirs);
+        remoteProcess = remoteGreeting.process();
+        remoteGreeting.required(Greeting.NONCE);
+        version = highestCommonVersion(remoteGreeting);
         if (process().nodeId().equals(node)) {
             throw new LinkRefusedException(
                     Cause.IDENTITY,
-                    "both ends are " + node + ", as " + process() + " and " + own.self() + ". Give each instance its own coordination.node-id and its own address.");
+                    "both ends are " + node + ", as " + process() + " and " + local.self() + ". Give each instance its own coordination.node-id and its own address.");
         }
     }
 
-    private int highestCommon(Greeting theirs) throws LinkRefusedException {
-        OptionalInt highest = theirs.required(
+    private int highestCommonVersion(Greeting remoteGreeting) throws LinkRefusedException {
+        OptionalInt highest = remoteGreeting.required(
                 Greeting.VERSIONS,
                 text -> Arrays.stream(text.split(",", -1))
                         .mapToInt(Integer::parseInt)
-                        .filter(own.versions()::contains)
+                        .filter(local.versions()::contains)
                         .max());
         if (highest.isEmpty()) {
             throw new LinkRefusedException(
                     Cause.VERSION,
-                    "it supports protocol versions " + theirs.required(Greeting.VERSIONS) + ", but " + node + " supports " + own.versions() + ". Update one release at a time.");
+                    "it supports protocol versions " + remoteGreeting.required(Greeting.VERSIONS) + ", but " + node + " supports " + local.versions() + ". Update one release at a time.");
         }
         return highest.getAsInt();
     }
@@ -252,28 +252,28 @@ final class Handshake {
      * @param requestedAt the time at which the remote clock was requested, or null if it was not, in which case only a
      *     clock that is ahead can be detected
      */
-    private void requireClock(Greeting theirs, @Nullable Moment asked, Moment now) throws LinkRefusedException {
-        long clock = theirs.required(Greeting.CLOCK, Long::valueOf);
+    private void requireClock(Greeting remoteGreeting, @Nullable Moment requestedAt, Moment now) throws LinkRefusedException {
+        long clock = remoteGreeting.required(Greeting.CLOCK, Long::valueOf);
         long ahead = clock - now.micros();
-        long behind = asked == null ? 0 : asked.micros() - clock;
-        long most = own.maxClockDifference().toNanos() / 1_000;
-        if (Math.max(ahead, behind) > most) {
+        long behind = requestedAt == null ? 0 : requestedAt.micros() - clock;
+        long maxDifference = local.maxClockDifference().toNanos() / 1_000;
+        if (Math.max(ahead, behind) > maxDifference) {
             throw new LinkRefusedException(
                     Cause.CLOCK,
-                    "its clock is " + Math.max(ahead, behind) / 1_000 + (ahead > behind ? " ms ahead of" : " ms behind") + " that of " + node + ", but only " + most / 1_000 + " ms are allowed. Synchronize the clocks of the machines (NTP), or raise" + " coordination.peers.max-clock-difference on all instances.");
+                    "its clock is " + Math.max(ahead, behind) / 1_000 + (ahead > behind ? " ms ahead of" : " ms behind") + " that of " + node + ", but only " + maxDifference / 1_000 + " ms are allowed. Synchronize the clocks of the machines (NTP), or raise" + " coordination.peers.max-clock-difference on all instances.");
         }
     }
 
     /** Returns the proof for a role, or an empty string if there is no secret. */
-    private String proof(Role whose) {
+    private String proof(Role role) {
         Greeting hello = Objects.requireNonNull(dialer);
         Greeting welcome = Objects.requireNonNull(acceptor);
-        return secret == null ? "" : secret.proof(whose, hello, welcome);
+        return secret == null ? "" : secret.proof(role, hello, welcome);
     }
 
-    private void require(String proof, Role whose) throws LinkRefusedException {
+    private void verifyProof(String proof, Role role) throws LinkRefusedException {
         // Compare in constant time
-        if (secret != null && !MessageDigest.isEqual(proof(whose).getBytes(UTF_8), proof.getBytes(UTF_8))) {
+        if (secret != null && !MessageDigest.isEqual(proof(role).getBytes(UTF_8), proof.getBytes(UTF_8))) {
             throw new LinkRefusedException(
                     Cause.SECRET,
                     "it does not know the secret of " + node

@@ -23,10 +23,10 @@ final class LegacyCipher implements LinkCipher {
     private final Direction sending;
     private final Direction receiving;
 
-    LegacyCipher(Secret secret, Role own, Greeting dialer, Greeting acceptor) {
-        Role other = own == Role.DIALER ? Role.ACCEPTOR : Role.DIALER;
-        sending = new Direction(Cipher.ENCRYPT_MODE, secret.code(PURPOSE, own, dialer, acceptor));
-        receiving = new Direction(Cipher.DECRYPT_MODE, secret.code(PURPOSE, other, dialer, acceptor));
+    LegacyCipher(Secret secret, Role localRole, Greeting dialer, Greeting acceptor) {
+        Role remoteRole = localRole == Role.DIALER ? Role.ACCEPTOR : Role.DIALER;
+        sending = new Direction(Cipher.ENCRYPT_MODE, secret.code(PURPOSE, localRole, dialer, acceptor));
+        receiving = new Direction(Cipher.DECRYPT_MODE, secret.code(PURPOSE, remoteRole, dialer, acceptor));
     }
 
     @Override
@@ -44,7 +44,7 @@ final class LegacyCipher implements LinkCipher {
     }
 
     @Override
-    public int longestBody() {
+    public int maxBodyLength() {
         return Body.LONGEST - TAG_BYTES;
     }
 
@@ -76,7 +76,7 @@ final class LegacyCipher implements LinkCipher {
                 Body result = Body.of(cipher.doFinal(body.array, body.offset, body.length()));
                 return new Frame.Message(message.number(), message.destination(), result);
             } catch (GeneralSecurityException | ProviderException e) {
-                throw LinkRefusedException.changedOnItsWay();
+                throw LinkRefusedException.tamperedInTransit();
             }
         }
     }

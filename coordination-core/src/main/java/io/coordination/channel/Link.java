@@ -19,7 +19,7 @@ final class Link {
     private static final double NANOS_PER_SECOND = 1_000_000_000;
 
     /** The link is refused after this many consecutive measurements of an excessive clock difference. */
-    private static final int STRIKES = 3;
+    private static final int MAX_CLOCK_VIOLATIONS = 3;
 
     /** Called synchronously while the link processes an event. */
     interface Listener {
@@ -42,7 +42,7 @@ final class Link {
          * @param cause the reason category, or null if the remote end sent nothing invalid
          * @param announced whether either end announced that it was closing the link
          */
-        void ended(@Nullable Cause cause, String reason, boolean said);
+        void ended(@Nullable Cause cause, String reason, boolean announced);
     }
 
     record View(
@@ -56,31 +56,31 @@ final class Link {
     private final Listener listener;
     private final Duration maxClockDifference;
     final Handshake handshake;
-    private final Outgoing out = new Outgoing();
+    private final OutgoingFrames out = new OutgoingFrames();
     private final List<Frame.Message> messages = new ArrayList<>();
     private LinkState state = LinkState.OPENING;
     private long deadline;
     private long nextPing;
 
     /** The time of the last frame that the cipher accepted. */
-    long lastHeard;
+    long lastReceivedAt;
 
-    private long lastCounted;
+    private long lastCountedAt;
     private double framesLeft = LinkLimits.FRAMES_PER_SECOND;
-    private int strikes;
+    private int clockViolations;
     private LinkCipher cipher = LinkCipher.NONE;
     private @Nullable Duration roundTrip;
     private @Nullable Duration clockDifference;
 
     /** @param dialed the node id that this end dials, or an empty string if the remote end dials */
-    Link(String dialed, LinkIdentity own, Listener listener, Moment now) {
+    Link(String dialed, LinkIdentity local, Listener listener, Moment now) {
         this.dialed = dialed;
         this.listener = listener;
-        this.maxClockDifference = own.maxClockDifference();
-        this.handshake = new Handshake(own);
-        this.lastHeard = now.nanos();
-        this.lastCounted = now.nanos();
-        this.deadline = now.nanos() + LinkLimits.HANDSHAKE.toNanos();
+        this.maxClockDifference = local.maxClockDifference();
+        this.handshake = new Handshake(local);
+        this.lastReceivedAt = now.nanos();
+        this.lastCountedAt = now.nanos();
+        this.deadline = now.nanos() + LinkLimits.HANDSHAKE_TIMEOUT.toNanos();
     }
 
     void opened(boolean certified, Moment now) {
@@ -89,9 +89,9 @@ final class Link {
         }
         state = dialed.isEmpty() ? LinkState.WAITING : LinkState.GREETED;
         try {
-            handshake.requireProvable(certified);
+            handshake.requireAuthentication(certified);
             if (!dialed.isEmpty()) {
-                out.say(handshake.hello(now));
+                out.enqueueControl(handshake.hello(now));
                 cipher = handshake.cipherAfterHello(Role.DIALER);
             }
         } catch (LinkRefusedException e) {
@@ -108,11 +108,11 @@ final class Link {
             countFrame(now);
             for (Frame encrypted : frames) {
                 for (Frame frame : cipher.decrypt(encrypted)) {
-                    lastHeard = now.nanos();
-                    hear(frame, now);
+                    lastReceivedAt = now.nanos();
+                    handleFrame(frame, now);
                 }
             }
-            passOn();
+            dispatchMessages();
         } catch (LinkRefusedException e) {
             refuse(e);
         }
@@ -123,13 +123,13 @@ final class Link {
      * second.
      */
     private void countFrame(Moment now) throws LinkRefusedException {
-        double seconds = Math.max(0, now.nanos() - lastCounted) / NANOS_PER_SECOND;
+        double seconds = Math.max(0, now.nanos() - lastCountedAt) / NANOS_PER_SECOND;
         framesLeft = Math.min(LinkLimits.FRAMES_PER_SECOND, framesLeft + seconds * LinkLimits.FRAMES_PER_SECOND) - 1;
         if (framesLeft < 0) {
             throw new LinkRefusedException(
                     Cause.TOO_MANY, "it sent more than " + LinkLimits.FRAMES_PER_SECOND + " frames in a second.");
         }
-        lastCounted = now.nanos();
+        lastCountedAt = now.nanos();
     }
 
     void malformed(Cause cause, String reason) {
@@ -146,7 +146,7 @@ final class Link {
         if (state.isInHandshake() && now.nanos() >= deadline) {
             timedOut();
         } else if (state == LinkState.UP) {
-            if (now.nanos() - lastHeard >= LinkLimits.GONE_AFTER.toNanos()) {
+            if (now.nanos() - lastReceivedAt >= LinkLimits.GONE_AFTER.toNanos()) {
                 end(null, "nothing was received from it for " + LinkLimits.GONE_AFTER.toSeconds() + " s.", false);
             } else if (now.nanos() >= nextPing) {
                 nextPing = now.nanos() + LinkLimits.PING_INTERVAL.toNanos();
@@ -156,13 +156,13 @@ final class Link {
     }
 
     private void timedOut() {
-        String within = " within " + LinkLimits.HANDSHAKE.toSeconds() + " s";
+        String within = " within " + LinkLimits.HANDSHAKE_TIMEOUT.toSeconds() + " s";
         if (state == LinkState.OPENING && !dialed.isEmpty()) {
             end(
                     null,
                     "its address did not respond" + within + ": check that the instance is running and that no firewall blocks it.",
                     false);
-        } else if (state == LinkState.GREETED && handshake.isWithDiscovered()) {
+        } else if (state == LinkState.GREETED && handshake.usesDiscovery()) {
             end(null, "it did not respond" + within + ".", false);
         } else {
             refuse(new LinkRefusedException(Cause.TOO_LATE, "it did not authenticate" + within + "."));
@@ -171,15 +171,15 @@ final class Link {
 
     /** Returns whether the message was accepted. */
     boolean offer(Lane lane, Destination destination, Body body) {
-        return state == LinkState.UP && body.length() <= cipher.longestBody() && out.offer(lane, destination, body);
+        return state == LinkState.UP && body.length() <= cipher.maxBodyLength() && out.offer(lane, destination, body);
     }
 
-    void goodbye(String reason) {
+    void closeGracefully(String reason) {
         if (state != LinkState.CLOSED) {
             List<Frame> last = out.last();
             end(null, reason, true);
-            last.forEach(out::say);
-            out.say(new Frame.Refused(reason));
+            last.forEach(out::enqueueControl);
+            out.enqueueControl(new Frame.Refused(reason));
         }
     }
 
@@ -214,7 +214,7 @@ final class Link {
                 handshake.isSameGroup(), roundTrip, clockDifference, out.waiting(Lane.CONTROL), out.waiting(Lane.DATA));
     }
 
-    private void hear(Frame frame, Moment now) throws LinkRefusedException {
+    private void handleFrame(Frame frame, Moment now) throws LinkRefusedException {
         if (!state.allows(frame)) {
             throw new LinkRefusedException(
                     Cause.MALFORMED,
@@ -228,22 +228,22 @@ final class Link {
         } else if (frame instanceof Frame.Ping ping) {
             out.pong = new Frame.Pong(ping.stamp(), now.micros());
         } else if (frame instanceof Frame.Pong pong) {
-            answered(pong, now);
+            handlePong(pong, now);
         } else if (frame instanceof Frame.Acknowledged acknowledged) {
-            if (!out.acknowledgedTo(acknowledged.number())) {
+            if (!out.onAcknowledged(acknowledged.number())) {
                 throw new LinkRefusedException(Cause.MALFORMED, "it acknowledged a message that was never sent.");
             }
         } else if (frame instanceof Frame.Hello hello) {
-            out.say(handshake.answer(hello, now));
+            out.enqueueControl(handshake.respond(hello, now));
             cipher = handshake.cipherAfterHello(Role.ACCEPTOR);
             state = LinkState.WELCOMED;
         } else if (frame instanceof Frame.Welcome welcome) {
-            out.say(handshake.answer(welcome, dialed, now));
+            out.enqueueControl(handshake.respond(welcome, dialed, now));
             state = LinkState.PROVED;
         } else if (frame instanceof Frame.Proof proof) {
             handshake.check(proof);
             listener.admit(handshake.process());
-            out.say(new Frame.Accepted());
+            out.enqueueControl(new Frame.Accepted());
             up(now);
         } else if (frame instanceof Frame.Accepted) {
             listener.admit(handshake.process());
@@ -260,16 +260,16 @@ final class Link {
         listener.up();
     }
 
-    private void answered(Frame.Pong pong, Moment now) throws LinkRefusedException {
-        long trip = now.nanos() - pong.echo();
-        if (trip < 0) {
+    private void handlePong(Frame.Pong pong, Moment now) throws LinkRefusedException {
+        long roundTripNanos = now.nanos() - pong.echo();
+        if (roundTripNanos < 0) {
             throw new LinkRefusedException(Cause.MALFORMED, "it responded to a ping that was never sent.");
         }
-        roundTrip = Duration.ofNanos(trip);
-        long ahead = (pong.wallMicros() - now.micros()) * NANOS_PER_MICRO + trip / 2;
+        roundTrip = Duration.ofNanos(roundTripNanos);
+        long ahead = (pong.wallMicros() - now.micros()) * NANOS_PER_MICRO + roundTripNanos / 2;
         clockDifference = Duration.ofNanos(ahead);
-        strikes = Math.abs(ahead) - trip / 2 > maxClockDifference.toNanos() ? strikes + 1 : 0;
-        if (strikes >= STRIKES) {
+        clockViolations = Math.abs(ahead) - roundTripNanos / 2 > maxClockDifference.toNanos() ? clockViolations + 1 : 0;
+        if (clockViolations >= MAX_CLOCK_VIOLATIONS) {
             throw new LinkRefusedException(
                     Cause.CLOCK,
                     "its clock has drifted to " + ahead / 1_000_000 + " ms ahead, but only " + maxClockDifference.toMillis() + " ms are allowed in either direction. Synchronize the clocks of the machines (NTP).");
@@ -279,18 +279,18 @@ final class Link {
     private void refuse(LinkRefusedException e) {
         if (state != LinkState.CLOSED) {
             end(e.kind, e.reason, false);
-            out.say(new Frame.Refused(e.reason));
+            out.enqueueControl(new Frame.Refused(e.reason));
         }
     }
 
-    private void end(@Nullable Cause cause, String reason, boolean said) {
+    private void end(@Nullable Cause cause, String reason, boolean announced) {
         out.clear();
         state = LinkState.CLOSED;
-        passOn();
-        listener.ended(cause, LogText.of(reason), said);
+        dispatchMessages();
+        listener.ended(cause, LogText.of(reason), announced);
     }
 
-    private void passOn() {
+    private void dispatchMessages() {
         if (!messages.isEmpty()) {
             listener.messages(List.copyOf(messages));
             messages.clear();

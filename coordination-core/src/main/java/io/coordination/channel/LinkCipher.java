@@ -25,7 +25,7 @@ interface LinkCipher {
     List<Frame> decrypt(Frame frame) throws LinkRefusedException;
 
     /** {@return the maximum length of a body} */
-    default int longestBody() {
+    default int maxBodyLength() {
         return Body.LONGEST;
     }
 }

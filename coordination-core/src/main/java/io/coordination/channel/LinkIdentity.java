@@ -36,8 +36,8 @@ record LinkIdentity(
                 self, cluster, group, secret, versions, maxClockDifference, nonces, contacts, route, value);
     }
 
-    LinkIdentity towardsDiscovered(Function<ProcessId, @Nullable Contact> known, @Nullable Route dialed) {
+    LinkIdentity forDiscovered(Function<ProcessId, @Nullable Contact> contactLookup, @Nullable Route dialedRoute) {
         return new LinkIdentity(
-                self, cluster, group, null, versions, maxClockDifference, nonces, known, dialed, receivers);
+                self, cluster, group, null, versions, maxClockDifference, nonces, contactLookup, dialedRoute, receivers);
     }
 }

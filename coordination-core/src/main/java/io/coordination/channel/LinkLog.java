@@ -15,23 +15,23 @@ import org.slf4j.event.Level;
 final class LinkLog {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.channel");
-    private static final long QUIET = Duration.ofMinutes(10).toNanos();
+    private static final long WARN_INTERVAL_NANOS = Duration.ofMinutes(10).toNanos();
 
     private final Map<Cause, Long> lastWarned = new EnumMap<>(Cause.class);
 
     /** @param remote the node id or address of the remote end */
-    void refused(Cause cause, String other, String reason, Moment now) {
+    void refused(Cause cause, String remote, String reason, Moment now) {
         Long last = lastWarned.get(cause);
-        if (last == null || now.nanos() - last >= QUIET) {
+        if (last == null || now.nanos() - last >= WARN_INTERVAL_NANOS) {
             lastWarned.put(cause, now.nanos());
             log.warn(
                     "Refused {}: {} (Further refusals with cause {} are counted, and logged at DEBUG" + " for {} minutes.)",
-                    other,
+                    remote,
                     reason,
                     cause,
-                    Duration.ofNanos(QUIET).toMinutes());
+                    Duration.ofNanos(WARN_INTERVAL_NANOS).toMinutes());
         } else {
-            log.debug("Refused {}: {}", other, reason);
+            log.debug("Refused {}: {}", remote, reason);
         }
     }
 
@@ -47,8 +47,8 @@ final class LinkLog {
     }
 
     /** @param wasRefused whether the remote end refused the link, which will not resolve without intervention */
-    void noLink(String node, String reason, boolean said) {
-        log.atLevel(said ? Level.WARN : Level.INFO).log("No link with {} yet: {}", node, reason);
+    void noLink(String node, String reason, boolean wasRefused) {
+        log.atLevel(wasRefused ? Level.WARN : Level.INFO).log("No link with {} yet: {}", node, reason);
     }
 
     void failed(Destination destination, RuntimeException failure) {

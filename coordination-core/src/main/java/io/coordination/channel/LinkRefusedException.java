@@ -8,10 +8,10 @@ final class LinkRefusedException extends Exception {
 
     private static final long serialVersionUID = 1L;
 
-    private static final String FOR_NOW = "not now: ";
+    private static final String TEMPORARY_PREFIX = "not now: ";
 
     /** Part of the wire protocol: every release ends its shutdown reason with this text. */
-    private static final String SHUTDOWN = " is shutting down.";
+    private static final String SHUTDOWN_SUFFIX = " is shutting down.";
 
     /** Null if the refusal is not an error. */
     final @Nullable Cause kind;
@@ -25,11 +25,11 @@ final class LinkRefusedException extends Exception {
     }
 
     /** Creates a temporary refusal, which is a normal part of establishing a link. Neither end logs it. */
-    static LinkRefusedException forNow(String reason) {
-        return new LinkRefusedException(null, FOR_NOW + reason);
+    static LinkRefusedException temporary(String reason) {
+        return new LinkRefusedException(null, TEMPORARY_PREFIX + reason);
     }
 
-    static LinkRefusedException changedOnItsWay() {
+    static LinkRefusedException tamperedInTransit() {
         return new LinkRefusedException(
                 Cause.SECRET,
                 "a frame was changed or added in transit. Check the network between the instances, and" + " who has access to the store.");
@@ -37,19 +37,19 @@ final class LinkRefusedException extends Exception {
 
     /** Sanitizes a reason that anyone could have sent, so that it cannot be mistaken for the shutdown of a process. */
     static String unauthenticated(String reason) {
-        return isShutdown(reason) ? FOR_NOW + "the other end has closed the connection." : reason;
+        return isShutdown(reason) ? TEMPORARY_PREFIX + "the other end has closed the connection." : reason;
     }
 
     /** Returns the reason with which a process closes its links during a normal shutdown. */
     static String shutdownOf(ProcessId process) {
-        return process + SHUTDOWN;
+        return process + SHUTDOWN_SUFFIX;
     }
 
     static boolean isShutdown(String reason) {
-        return reason.endsWith(SHUTDOWN);
+        return reason.endsWith(SHUTDOWN_SUFFIX);
     }
 
-    static boolean isForNow(String reason) {
-        return reason.startsWith(FOR_NOW);
+    static boolean isTemporary(String reason) {
+        return reason.startsWith(TEMPORARY_PREFIX);
     }
 }

@@ -32,19 +32,19 @@ final class LinkRunner implements Pipe.Listener, Link.Listener {
 
     // Written under the lock; the channel reads these without it
     volatile String remote = "";
-    volatile long lastHeard;
+    volatile long lastReceivedAt;
     volatile int rank;
     volatile List<String> receivers = List.of();
 
     /** The process at the remote end, once it has been admitted. */
     volatile @Nullable ProcessId process;
 
-    LinkRunner(String dialed, Function<LinkRunner, Link.Listener> listener, LinkIdentity own, TimeSource time) {
+    LinkRunner(String dialed, Function<LinkRunner, Link.Listener> listener, LinkIdentity identity, TimeSource time) {
 
         this.time = time;
         Moment now = time.now();
-        this.lastHeard = now.nanos();
-        this.link = new Link(dialed, own, this, now);
+        this.lastReceivedAt = now.nanos();
+        this.link = new Link(dialed, identity, this, now);
         this.listener = listener.apply(this);
     }
 
@@ -66,7 +66,7 @@ final class LinkRunner implements Pipe.Listener, Link.Listener {
     public void received(List<Frame> frames) {
         step(now -> {
             link.received(frames, now);
-            lastHeard = link.lastHeard;
+            lastReceivedAt = link.lastReceivedAt;
         });
     }
 
@@ -108,7 +108,7 @@ final class LinkRunner implements Pipe.Listener, Link.Listener {
     }
 
     void goodbye(String reason) {
-        step(now -> link.goodbye(reason));
+        step(now -> link.closeGracefully(reason));
     }
 
     long due() {
@@ -120,10 +120,10 @@ final class LinkRunner implements Pipe.Listener, Link.Listener {
         return locked(() -> link.isUp() ? link.view() : null);
     }
 
-    private <T> T locked(Supplier<T> look) {
+    private <T> T locked(Supplier<T> query) {
         lock.lock();
         try {
-            return look.get();
+            return query.get();
         } finally {
             lock.unlock();
         }
@@ -148,8 +148,8 @@ final class LinkRunner implements Pipe.Listener, Link.Listener {
     }
 
     @Override
-    public void ended(@Nullable Cause cause, String reason, boolean said) {
-        effects.add(() -> listener.ended(cause, reason, said));
+    public void ended(@Nullable Cause cause, String reason, boolean isExplicit) {
+        effects.add(() -> listener.ended(cause, reason, isExplicit));
     }
 
     private void step(Consumer<Moment> step) {
@@ -167,12 +167,12 @@ final class LinkRunner implements Pipe.Listener, Link.Listener {
         boolean hasWritten = false;
         while (true) {
             List<Frame> batch;
-            Pipe to;
+            Pipe target;
             lock.lock();
             try {
                 inWrite = inWrite && !hasWritten;
-                to = pipe;
-                if (writing || inWrite || to == null) {
+                target = pipe;
+                if (writing || inWrite || target == null) {
                     return;
                 }
                 batch = link.next();
@@ -186,12 +186,12 @@ final class LinkRunner implements Pipe.Listener, Link.Listener {
             }
             if (batch.isEmpty()) {
                 // "writing" stays true, so that nothing more is written
-                to.close();
+                target.close();
                 // The link may have just ended because its cipher failed
                 effects.run();
                 return;
             }
-            to.write(batch, this::written);
+            target.write(batch, this::written);
             hasWritten = true;
         }
     }

@@ -19,14 +19,14 @@ enum LinkState {
     /** No more frames are sent or received. */
     CLOSED(Set.of());
 
-    private final Set<Class<? extends Frame>> heard;
+    private final Set<Class<? extends Frame>> allowedFrames;
 
-    LinkState(Set<Class<? extends Frame>> heard) {
-        this.heard = heard;
+    LinkState(Set<Class<? extends Frame>> allowedFrames) {
+        this.allowedFrames = allowedFrames;
     }
 
     boolean allows(Frame frame) {
-        return heard.contains(frame.getClass());
+        return allowedFrames.contains(frame.getClass());
     }
 
     boolean isInHandshake() {

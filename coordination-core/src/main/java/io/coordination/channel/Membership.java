@@ -23,17 +23,17 @@ import org.jspecify.annotations.Nullable;
 final class Membership {
 
     /** The maximum number of unlisted instances. */
-    static final int MOST_UNLISTED = 1_024;
+    static final int MAX_UNLISTED = 1_024;
 
     private final String self;
     private final Consumer<? super MemberChange> changes;
     private final Map<String, Peer> peers = new TreeMap<>();
     private final Map<String, LinkRunner> links = new ConcurrentHashMap<>();
-    private final int listed;
+    private final int listedCount;
     private final boolean dialsAll;
 
     /** Discovered instances that were dialed recently, with the time at which each entry expires. */
-    private final Map<Peer, Long> recent = new HashMap<>();
+    private final Map<Peer, Long> recentlyDialed = new HashMap<>();
 
     /** @param dialsAll whether this process must dial all instances, because none can dial it */
     Membership(String self, Map<String, URI> members, boolean dialsAll, Consumer<? super MemberChange> changes) {
@@ -51,7 +51,7 @@ final class Membership {
                 }
             }
         });
-        this.listed = peers.size();
+        this.listedCount = peers.size();
     }
 
     void start(Moment now) {
@@ -89,50 +89,50 @@ final class Membership {
     LinkRunner admit(ProcessId process, LinkRunner link, Moment now) throws LinkRefusedException {
         Peer peer = peers.get(process.nodeId());
         if (peer == null) {
-            if (peers.size() - listed >= MOST_UNLISTED) {
+            if (peers.size() - listedCount >= MAX_UNLISTED) {
                 throw new LinkRefusedException(
-                        Cause.TOO_MANY, self + " is linked with " + MOST_UNLISTED + " workers and cannot accept any more.");
+                        Cause.TOO_MANY, self + " is linked with " + MAX_UNLISTED + " workers and cannot accept any more.");
             }
             peer = new Peer(self, process.nodeId());
             peers.put(process.nodeId(), peer);
         }
-        LinkRunner former = peer.link;
-        if (former != null) {
-            requireNoOther(process, link, former, now);
+        LinkRunner previous = peer.link;
+        if (previous != null) {
+            requireReplaceable(process, link, previous, now);
         }
         Member before = peer.member(null);
         peer.linked(link, process);
-        recent.remove(peer);
+        recentlyDialed.remove(peer);
         links.put(peer.node, link);
-        tellChange(peer, before);
-        return former;
+        notifyIfChanged(peer, before);
+        return previous;
     }
 
     /**
      * The same process may link again, because its previous link may have died unnoticed. A different process with the
      * same node id may link only once the previous process has stopped responding.
      */
-    private void requireNoOther(ProcessId process, LinkRunner link, LinkRunner former, Moment now)
+    private void requireReplaceable(ProcessId process, LinkRunner link, LinkRunner previous, Moment now)
             throws LinkRefusedException {
-        boolean answers = now.nanos() - former.lastHeard < LinkLimits.SUSPECTED_AFTER.toNanos();
-        if (answers && !process.equals(former.process)) {
+        boolean isResponsive = now.nanos() - previous.lastReceivedAt < LinkLimits.SUSPECTED_AFTER.toNanos();
+        if (isResponsive && !process.equals(previous.process)) {
             throw new LinkRefusedException(
                     Cause.IDENTITY,
-                    "another process of node " + process.nodeId() + ", " + former.process + ", is linked and responding. Stop one of the two, or give each a different" + " coordination.node-id.");
-        } else if (answers && former.rank < link.rank) {
-            throw LinkRefusedException.forNow("a better link already exists.");
+                    "another process of node " + process.nodeId() + ", " + previous.process + ", is linked and responding. Stop one of the two, or give each a different" + " coordination.node-id.");
+        } else if (isResponsive && previous.rank < link.rank) {
+            throw LinkRefusedException.temporary("a better link already exists.");
         }
     }
 
     /** Does nothing if another link has replaced the given link. */
-    void ended(LinkRunner link, String reason, boolean said, Moment now) {
+    void ended(LinkRunner link, String reason, boolean isExplicit, Moment now) {
         for (Peer peer : peers.values()) {
             if (peer.link == link) {
                 Member before = peer.member(null);
-                peer.unlinked(link, reason, said, now);
+                peer.unlinked(link, reason, isExplicit, now);
                 links.remove(peer.node);
-                peer.judge(now);
-                tellChange(peer, before);
+                peer.updateState(now);
+                notifyIfChanged(peer, before);
                 return;
             }
         }
@@ -141,9 +141,9 @@ final class Membership {
     /** Returns whether the problem is new. */
     boolean dialFailed(Route route, String problem, Moment now) {
         Peer peer = peers.get(route.node);
-        Duration longestRetry =
-                dialsAll && links.isEmpty() ? LinkLimits.LONGEST_RETRY_WITHOUT_LINKS : LinkLimits.LONGEST_RETRY;
-        return peer != null && !route.isDialBack() && peer.dialFailed(route, problem, longestRetry, now);
+        Duration maxRetryDelay =
+                dialsAll && links.isEmpty() ? LinkLimits.MAX_RETRY_DELAY_WITHOUT_LINKS : LinkLimits.MAX_RETRY_DELAY;
+        return peer != null && !route.isDialBack() && peer.dialFailed(route, problem, maxRetryDelay, now);
     }
 
     /** Updates all states, and returns the routes to dial now. */
@@ -151,8 +151,8 @@ final class Membership {
         List<Route> toDial = new ArrayList<>();
         for (Peer peer : List.copyOf(peers.values())) {
             Member before = peer.member(null);
-            peer.judge(now);
-            tellChange(peer, before);
+            peer.updateState(now);
+            notifyIfChanged(peer, before);
             if (peers.containsKey(peer.node)) {
                 peer.routesToTry().filter(route -> route.dialAt <= now.nanos()).forEach(toDial::add);
             }
@@ -165,13 +165,13 @@ final class Membership {
      * can finish in time.
      */
     private List<Route> pace(List<Route> due, Moment now) {
-        recent.entrySet().removeIf(each -> !each.getKey().isDialing() || each.getValue() <= now.nanos());
+        recentlyDialed.entrySet().removeIf(entry -> !entry.getKey().isDialing() || entry.getValue() <= now.nanos());
         due.sort(Comparator.comparing(Route::isThroughStore).reversed().thenComparingLong(route -> route.dialAt));
         List<Route> dialed = new ArrayList<>();
         for (Route route : due) {
             Peer peer = Objects.requireNonNull(peers.get(route.node));
-            if (!isBusy() || recent.containsKey(peer)) {
-                recent.putIfAbsent(peer, now.nanos() + LinkLimits.SLOW_DIAL.toNanos());
+            if (!isBusy() || recentlyDialed.containsKey(peer)) {
+                recentlyDialed.putIfAbsent(peer, now.nanos() + LinkLimits.SLOW_DIAL.toNanos());
                 peer.dialing(route, now);
                 dialed.add(route);
             }
@@ -183,14 +183,14 @@ final class Membership {
      * A handshake counts as busy until it completes, because it is slow only if one of the ends is short of CPU time.
      */
     private boolean isBusy() {
-        return listed == 0
-                && peers.size() > LinkLimits.MOST_UNPACED
-                && (recent.keySet().stream().anyMatch(Peer::isDialing)
+        return listedCount == 0
+                && peers.size() > LinkLimits.MAX_UNPACED_INSTANCES
+                && (recentlyDialed.keySet().stream().anyMatch(Peer::isDialing)
                         || peers.values().stream().anyMatch(Peer::isInHandshake));
     }
 
     long due() {
-        return (isBusy() ? recent.keySet() : peers.values())
+        return (isBusy() ? recentlyDialed.keySet() : peers.values())
                 .stream()
                         .flatMap(Peer::routesToTry)
                         .mapToLong(route -> route.dialAt)
@@ -210,7 +210,7 @@ final class Membership {
                 .toList();
     }
 
-    private void tellChange(Peer peer, Member before) {
+    private void notifyIfChanged(Peer peer, Member before) {
         Member now = peer.member(null);
         if (now.state() != before.state()
                 || !Objects.equals(now.process(), before.process())

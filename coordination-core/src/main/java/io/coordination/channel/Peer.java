@@ -27,7 +27,7 @@ final class Peer {
 
     private final String self;
     private final List<Route> routes = new ArrayList<>();
-    private @Nullable URI listed;
+    private @Nullable URI listedAddress;
     private @Nullable ProcessId process;
     private @Nullable String problem = "it has not linked yet.";
     private MemberState state = MemberState.GONE;
@@ -46,7 +46,7 @@ final class Peer {
     }
 
     void listedAt(URI address) {
-        listed = address;
+        listedAddress = address;
         isExpected = true;
     }
 
@@ -60,8 +60,8 @@ final class Peer {
      * it starts.
      */
     void dialBack(Moment now) {
-        if (listed != null && routes.isEmpty()) {
-            Route route = new Route(node, listed, null, Route.BACKWARDS);
+        if (listedAddress != null && routes.isEmpty()) {
+            Route route = new Route(node, listedAddress, null, Route.REVERSE_DIRECTION);
             route.dialAt = now.nanos() + LinkLimits.DIAL_BACK_AFTER.toNanos();
             routes.add(route);
         }
@@ -72,22 +72,22 @@ final class Peer {
     }
 
     /** Both ends dial a discovered instance, because the network may allow connections in only one direction. */
-    void discovered(Contact found, int among, Moment now) {
-        headStart = among * LinkLimits.HEAD_START.toNanos();
+    void discovered(Contact newContact, int processCount, Moment now) {
+        headStart = processCount * LinkLimits.HEAD_START.toNanos();
         isExpected = true;
-        if (found.equals(contact)) {
+        if (newContact.equals(contact)) {
             return;
         }
-        contact = found;
-        if (found.encryption() instanceof Encryption.Impossible impossible) {
+        contact = newContact;
+        if (newContact.encryption() instanceof Encryption.Impossible impossible) {
             problem = impossible.reason();
         }
         routes.clear();
-        for (URI address : found.addresses()) {
+        for (URI address : newContact.addresses()) {
             int rank = (Contact.STORE.equals(address.getScheme()) ? Route.THROUGH_STORE : 0)
                     + Route.direction(self, node)
                     + routes.size();
-            Route route = new Route(node, address, found.process(), rank);
+            Route route = new Route(node, address, newContact.process(), rank);
             route.dialAt = now.nanos();
             routes.add(route);
         }
@@ -101,7 +101,7 @@ final class Peer {
             route.dialAt += self.compareTo(node) > 0 ? headStart : 0;
             route.dialAt = i > 0 && route.isThroughStore()
                     ? Alarm.NEVER
-                    : route.dialAt + i * LinkLimits.NEXT_ADDRESS.toNanos();
+                    : route.dialAt + i * LinkLimits.NEXT_ADDRESS_DELAY.toNanos();
         }
     }
 
@@ -112,11 +112,11 @@ final class Peer {
         routes.removeIf(Route::isDialBack);
         routes.stream()
                 .filter(store -> store.dialAt == Alarm.NEVER)
-                .forEach(store -> store.dialAt = now.nanos() + storeAfter());
+                .forEach(store -> store.dialAt = now.nanos() + storeFallbackDelay());
     }
 
-    private long storeAfter() {
-        return Math.max(LinkLimits.STORE_AFTER.toNanos(), 5 * headStart);
+    private long storeFallbackDelay() {
+        return Math.max(LinkLimits.STORE_FALLBACK_DELAY.toNanos(), 5 * headStart);
     }
 
     /**
@@ -146,16 +146,16 @@ final class Peer {
     }
 
     /** Returns whether the problem is new. */
-    boolean dialFailed(Route route, String reason, Duration longestRetry, Moment now) {
-        route.dialLater(self, link == null ? longestRetry : LinkLimits.LONGEST_RETRY_BESIDE_STORE, now);
+    boolean dialFailed(Route route, String reason, Duration maxRetryDelay, Moment now) {
+        route.dialLater(self, link == null ? maxRetryDelay : LinkLimits.MAX_RETRY_DELAY_WITH_STORE_LINK, now);
         if (link != null && (!isThroughStore() || route.isThroughStore())) {
             return false;
         }
         boolean isNew = !reason.equals(route.problem);
-        boolean isReached = LinkRefusedException.isForNow(reason);
+        boolean isReached = LinkRefusedException.isTemporary(reason);
         route.problem = isReached ? null : reason;
         problem = reason;
-        boolean haveAllFailed = routes.stream().allMatch(each -> each.isThroughStore() || each.problem != null);
+        boolean haveAllFailed = routes.stream().allMatch(candidate -> candidate.isThroughStore() || candidate.problem != null);
         for (Route store : routes) {
             if (store.isThroughStore() && store != route && !store.isDialing) {
                 if (isReached) {
@@ -168,39 +168,39 @@ final class Peer {
         return isNew && !isReached;
     }
 
-    void linked(LinkRunner to, ProcessId other) {
-        link = to;
+    void linked(LinkRunner newLink, ProcessId other) {
+        link = newLink;
         process = other;
         state = MemberState.UP;
         routes.removeIf(Route::isDialBack);
     }
 
     /** @param isExplicit whether one of the ends announced that it is leaving */
-    void unlinked(LinkRunner former, String reason, boolean said, Moment now) {
+    void unlinked(LinkRunner previous, String reason, boolean isExplicit, Moment now) {
         link = null;
         problem = reason;
-        long silentUntil = contact == null
+        long timeoutAt = contact == null
                 ? now.nanos() + LinkLimits.GONE_AFTER.toNanos()
-                : former.lastHeard + LinkLimits.DISCOVERED_GONE_AFTER.toNanos();
-        goneAt = said ? now.nanos() : silentUntil;
+                : previous.lastReceivedAt + LinkLimits.DISCOVERED_GONE_AFTER.toNanos();
+        goneAt = isExplicit ? now.nanos() : timeoutAt;
         for (Route route : routes) {
             route.failures = 0;
             route.problem = null;
-            route.dialLater(self, LinkLimits.LONGEST_RETRY, now);
+            route.dialLater(self, LinkLimits.MAX_RETRY_DELAY, now);
         }
         stagger();
     }
 
-    void judge(Moment now) {
+    void updateState(Moment now) {
         if (link == null) {
             state = now.nanos() >= goneAt ? MemberState.GONE : MemberState.SUSPECTED;
             return;
         }
-        long silence = now.nanos() - link.lastHeard;
-        if (contact != null && silence >= LinkLimits.DISCOVERED_GONE_AFTER.toNanos()) {
+        long idleTime = now.nanos() - link.lastReceivedAt;
+        if (contact != null && idleTime >= LinkLimits.DISCOVERED_GONE_AFTER.toNanos()) {
             state = MemberState.GONE;
         } else {
-            state = silence < LinkLimits.SUSPECTED_AFTER.toNanos() ? MemberState.UP : MemberState.SUSPECTED;
+            state = idleTime < LinkLimits.SUSPECTED_AFTER.toNanos() ? MemberState.UP : MemberState.SUSPECTED;
         }
     }
 
@@ -209,7 +209,7 @@ final class Peer {
                 .filter(route -> link != null && route.rank == link.rank)
                 .map(route -> route.address)
                 .findFirst()
-                .orElse(listed);
+                .orElse(listedAddress);
         return new Member(
                 node,
                 process,
@@ -219,10 +219,10 @@ final class Peer {
                 view == null ? null : view.clockDifference(),
                 view == null ? null : view.sameGroup(),
                 link == null ? problem : null,
-                isThroughStore() ? whyNotDirect() : null);
+                isThroughStore() ? detourReason() : null);
     }
 
-    private String whyNotDirect() {
+    private String detourReason() {
         String problems = routes.stream()
                 .filter(route -> !route.isThroughStore())
                 .map(route -> route.problem != null ? route.problem : route.address + " has not answered yet.")

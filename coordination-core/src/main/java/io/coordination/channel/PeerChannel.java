@@ -27,9 +27,9 @@ import org.jspecify.annotations.Nullable;
 public final class PeerChannel implements Channel, AutoCloseable {
 
     /** The minimum interval between two ticks, no matter how many changes occur. */
-    private static final long SHORTEST_PAUSE = 5_000_000;
+    private static final long MIN_TICK_INTERVAL_NANOS = 5_000_000;
 
-    private final LinkIdentity own;
+    private final LinkIdentity identity;
     private final TimeSource time;
     private final Alarm alarm;
     private final Transport transport;
@@ -54,14 +54,14 @@ public final class PeerChannel implements Channel, AutoCloseable {
     private boolean closed;
 
     PeerChannel(PeerChannelBuilder from) {
-        this.own = from.identity();
+        this.identity = from.identity();
         this.time = from.time;
         this.alarm = new Alarm(from.scheduler, this::tick);
         this.transport = from.transport;
-        String self = own.self().nodeId();
+        String self = identity.self().nodeId();
         this.onUnknown = from.onUnknown;
         this.listens = onUnknown != null || from.members.containsKey(self);
-        this.membership = new Membership(self, from.members, !listens, change -> effects.add(() -> tell(change)));
+        this.membership = new Membership(self, from.members, !listens, change -> effects.add(() -> notifyWatchers(change)));
     }
 
     /**
@@ -129,11 +129,11 @@ public final class PeerChannel implements Channel, AutoCloseable {
     @Override
     public boolean send(String node, Lane lane, Destination destination, Body body) {
         LinkRunner link = membership.link(node);
-        boolean taken = link != null && link.offer(lane, destination, body);
-        if (!taken) {
+        boolean accepted = link != null && link.offer(lane, destination, body);
+        if (!accepted) {
             counts.count(lane).increment();
         }
-        return taken;
+        return accepted;
     }
 
     @Override
@@ -204,7 +204,7 @@ public final class PeerChannel implements Channel, AutoCloseable {
         });
         if (!wasClosed) {
             alarm.close();
-            disconnect(LinkRefusedException.shutdownOf(own.self()));
+            disconnect(LinkRefusedException.shutdownOf(identity.self()));
             transport.close();
         }
     }
@@ -214,7 +214,7 @@ public final class PeerChannel implements Channel, AutoCloseable {
         LinkRunner link = new LinkRunner(
                 route == null ? "" : route.node,
                 opened -> new LinkEvents(opened, route),
-                (discovers() ? own.towardsDiscovered(this::contactOf, route) : own)
+                (discovers() ? identity.forDiscovered(this::contactOf, route) : identity)
                         .withReceivers(List.copyOf(receivers.keySet())),
                 time);
         if (route != null) {
@@ -236,19 +236,19 @@ public final class PeerChannel implements Channel, AutoCloseable {
         effects.run();
         long pings = links.stream().mapToLong(LinkRunner::due).min().orElse(Long.MAX_VALUE);
         long check = time.nanos() + LinkLimits.PING_INTERVAL.toNanos();
-        return afterPause(Math.min(Math.min(pings, check), locked(membership::due)));
+        return applyMinInterval(Math.min(Math.min(pings, check), locked(membership::due)));
     }
 
     /** Makes {@link #tick} run no later than the given time. */
     private void wake(long due) {
-        alarm.ringNoLaterThan(afterPause(due));
+        alarm.ringNoLaterThan(applyMinInterval(due));
     }
 
-    private long afterPause(long due) {
-        return Math.max(due, time.nanos() + SHORTEST_PAUSE);
+    private long applyMinInterval(long due) {
+        return Math.max(due, time.nanos() + MIN_TICK_INTERVAL_NANOS);
     }
 
-    private void tell(MemberChange change) {
+    private void notifyWatchers(MemberChange change) {
         // Changes that this process causes by closing are not logged
         if (!locked(() -> closed)) {
             log.changed(change);
@@ -256,10 +256,10 @@ public final class PeerChannel implements Channel, AutoCloseable {
         watchers.forEach(watcher -> watcher.accept(change));
     }
 
-    private <T> T locked(Supplier<T> look) {
+    private <T> T locked(Supplier<T> action) {
         lock.lock();
         try {
-            return look.get();
+            return action.get();
         } finally {
             lock.unlock();
         }
@@ -281,12 +281,12 @@ public final class PeerChannel implements Channel, AutoCloseable {
             lock.lock();
             try {
                 if (closed) {
-                    throw LinkRefusedException.forNow(LinkRefusedException.shutdownOf(own.self()));
+                    throw LinkRefusedException.temporary(LinkRefusedException.shutdownOf(identity.self()));
                 }
-                LinkRunner former = membership.admit(process, link, time.now());
-                if (former != null) {
+                LinkRunner previous = membership.admit(process, link, time.now());
+                if (previous != null) {
                     // Deferred, because that link has its own lock
-                    effects.add(former::replaced);
+                    effects.add(previous::replaced);
                 }
             } finally {
                 lock.unlock();
@@ -318,7 +318,7 @@ public final class PeerChannel implements Channel, AutoCloseable {
         private void deliver(ProcessId from, Destination destination, List<Body> bodies) {
             Receiver receiver = receivers.get(destination);
             if (receiver instanceof BulkReceiver bulk) {
-                guarded(destination, () -> bulk.received(from, bodies, malformed -> malformed(from, malformed)));
+                runGuarded(destination, () -> bulk.received(from, bodies, malformed -> malformed(from, malformed)));
                 return;
             }
             for (Body body : bodies) {
@@ -330,7 +330,7 @@ public final class PeerChannel implements Channel, AutoCloseable {
                             "this instance has no receiver for \"" + destination + "\", so its messages are dropped. Enable the same features on all" + " instances.",
                             from.toString());
                 } else {
-                    guarded(destination, () -> {
+                    runGuarded(destination, () -> {
                         try {
                             receiver.received(from, body);
                         } catch (MalformedMessageException malformed) {
@@ -345,7 +345,7 @@ public final class PeerChannel implements Channel, AutoCloseable {
             refused(Cause.MALFORMED, String.valueOf(malformed.getMessage()), from.toString());
         }
 
-        private void guarded(Destination destination, Runnable call) {
+        private void runGuarded(Destination destination, Runnable call) {
             try {
                 call.run();
             } catch (RuntimeException e) {
@@ -354,7 +354,7 @@ public final class PeerChannel implements Channel, AutoCloseable {
         }
 
         @Override
-        public void ended(@Nullable Cause cause, String reason, boolean said) {
+        public void ended(@Nullable Cause cause, String reason, boolean isExplicit) {
             boolean isShutdown = LinkRefusedException.isShutdown(reason);
             if (!discovers() && !link.remote.isEmpty() && !isShutdown) {
                 hasLostListedNode = true;
@@ -365,7 +365,7 @@ public final class PeerChannel implements Channel, AutoCloseable {
             if (cause != null) {
                 counts.count(cause).increment();
             }
-            if (failed != null && !LinkRefusedException.isForNow(reason)) {
+            if (failed != null && !LinkRefusedException.isTemporary(reason)) {
                 counts.dialFailures.increment();
             }
             long due = locked(() -> {
@@ -374,12 +374,12 @@ public final class PeerChannel implements Channel, AutoCloseable {
                     String end = failed != null ? failed.node : link.remote;
                     log.refused(cause, process != null ? process.toString() : end, reason, now);
                 }
-                membership.ended(link, reason, said, now);
+                membership.ended(link, reason, isExplicit, now);
                 if (route != null) {
                     route.isDialing = false;
                 }
                 if (failed != null && membership.dialFailed(failed, reason, now) && !closed) {
-                    log.noLink(failed.node, reason, said && !isShutdown);
+                    log.noLink(failed.node, reason, isExplicit && !isShutdown);
                 }
                 return membership.due();
             });

@@ -13,9 +13,9 @@ final class Route {
     static final int THROUGH_STORE = 1_000;
 
     /** Added to the rank if the dialer has the larger node id. */
-    static final int BACKWARDS = 100;
+    static final int REVERSE_DIRECTION = 100;
 
-    private static final int MOST_DOUBLINGS = 16;
+    private static final int MAX_DOUBLINGS = 16;
 
     final String node;
     final URI address;
@@ -49,12 +49,12 @@ final class Route {
      * startup.
      */
     boolean isDialBack() {
-        return process == null && rank == BACKWARDS;
+        return process == null && rank == REVERSE_DIRECTION;
     }
 
     /** {@return the rank of a link, without the part that depends on the address} */
     static int direction(String dialer, String hub) {
-        return dialer.compareTo(hub) > 0 ? BACKWARDS : 0;
+        return dialer.compareTo(hub) > 0 ? REVERSE_DIRECTION : 0;
     }
 
     boolean isThroughStore() {
@@ -62,9 +62,9 @@ final class Route {
     }
 
     /** @param seed varies the delay between instances, so that they do not all dial at the same time */
-    void dialLater(String seed, Duration longest, Moment now) {
+    void dialLater(String seed, Duration maxDelay, Moment now) {
         long pause =
-                Math.min(longest.toNanos(), LinkLimits.FIRST_RETRY.toNanos() << Math.min(failures, MOST_DOUBLINGS));
+                Math.min(maxDelay.toNanos(), LinkLimits.INITIAL_RETRY_DELAY.toNanos() << Math.min(failures, MAX_DOUBLINGS));
         failures++;
         dialAt = now.nanos()
                 + pause / 2

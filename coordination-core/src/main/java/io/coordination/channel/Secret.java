@@ -37,17 +37,17 @@ public final class Secret {
     }
 
     /** Returns the proof of one end. The two ends have different proofs, so that neither can replay the other's. */
-    String proof(Role whose, Greeting dialer, Greeting acceptor) {
-        return Base64.getEncoder().encodeToString(code("coordination link", whose, dialer, acceptor));
+    String proof(Role role, Greeting dialer, Greeting acceptor) {
+        return Base64.getEncoder().encodeToString(code("coordination link", role, dialer, acceptor));
     }
 
     /** Codes for different purposes are independent of each other. */
-    byte[] code(String purpose, Role whose, Greeting dialer, Greeting acceptor) {
+    byte[] code(String purpose, Role role, Greeting dialer, Greeting acceptor) {
         try {
             Mac mac = Mac.getInstance(ALGORITHM);
             mac.init(key);
             add(mac, purpose);
-            add(mac, whose.name());
+            add(mac, role.name());
             add(mac, dialer);
             add(mac, acceptor);
             return mac.doFinal();

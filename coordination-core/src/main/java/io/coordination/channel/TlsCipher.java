@@ -23,7 +23,7 @@ final class TlsCipher implements LinkCipher {
     private static final int GROUP_BYTES = (16 << 10) - Integer.BYTES;
 
     /** Large enough for one record, even with a second session for the operator's certificates. */
-    private static final int PIECE_BYTES = 17 << 10;
+    private static final int CHUNK_BYTES = 17 << 10;
 
     /** The dialer updates the keys of both ends every hour. */
     private static final long PINGS_PER_KEY = Duration.ofHours(1).dividedBy(LinkLimits.PING_INTERVAL);
@@ -36,7 +36,7 @@ final class TlsCipher implements LinkCipher {
     private ByteBuffer unread = ByteBuffer.allocate(0);
 
     private boolean hasGreeted;
-    private boolean hasHeardInside;
+    private boolean hasDecryptedData;
     private boolean hasFailed;
     private long pings;
 
@@ -59,34 +59,34 @@ final class TlsCipher implements LinkCipher {
         } else if (!hasGreeted && frames.isEmpty()) {
             return frames;
         }
-        List<Frame> outside = new ArrayList<>();
-        List<Frame> inside = hasGreeted ? frames : greet(frames, outside);
+        List<Frame> outerFrames = new ArrayList<>();
+        List<Frame> innerFrames = hasGreeted ? frames : greet(frames, outerFrames);
         try {
-            addRecords(outside);
-            for (int next = 0; next < inside.size(); ) {
-                next = write(inside, next, outside);
-                addRecords(outside);
+            addRecords(outerFrames);
+            for (int next = 0; next < innerFrames.size(); ) {
+                next = write(innerFrames, next, outerFrames);
+                addRecords(outerFrames);
             }
         } catch (SSLException | RuntimeException e) {
             throw failed(e);
         }
-        return outside;
+        return outerFrames;
     }
 
     /** Adds the outer handshake frames, and returns the frames to send inside TLS. */
-    private List<Frame> greet(List<Frame> first, List<Frame> outside) {
+    private List<Frame> greet(List<Frame> first, List<Frame> outerFrames) {
         hasGreeted = true;
         if (role == Role.ACCEPTOR) {
-            outside.add(new Frame.Welcome(Greeting.of(Map.of()), ""));
+            outerFrames.add(new Frame.Welcome(Greeting.of(Map.of()), ""));
             return first;
         }
-        outside.add(first.get(0));
-        outside.add(new Frame.Proof(""));
+        outerFrames.add(first.get(0));
+        outerFrames.add(new Frame.Proof(""));
         return first.subList(1, first.size());
     }
 
     /** Encrypts one group, and returns the index after its last frame. */
-    private int write(List<Frame> frames, int first, List<Frame> outside) throws SSLException {
+    private int write(List<Frame> frames, int first, List<Frame> outerFrames) throws SSLException {
         int end = FrameBytes.endOfGroup(frames, first, GROUP_BYTES);
         for (int i = 0; i < Integer.BYTES; i++) {
             group.octet(0);
@@ -94,7 +94,7 @@ final class TlsCipher implements LinkCipher {
         for (Frame frame : frames.subList(first, end)) {
             FrameBytes.write(frame, group);
             if (frame instanceof Frame.Accepted) {
-                outside.add(frame);
+                outerFrames.add(frame);
             } else if (frame instanceof Frame.Ping && role == Role.DIALER && ++pings % PINGS_PER_KEY == 0) {
                 session.updateKeys();
             }
@@ -104,12 +104,12 @@ final class TlsCipher implements LinkCipher {
         return end;
     }
 
-    private void addRecords(List<Frame> outside) throws SSLException {
+    private void addRecords(List<Frame> outerFrames) throws SSLException {
         ByteBuffer records = session.drain();
         while (records.hasRemaining()) {
-            byte[] piece = new byte[Math.min(PIECE_BYTES, records.remaining())];
-            records.get(piece);
-            outside.add(new Frame.Message(0, TLS, Body.of(piece)));
+            byte[] chunk = new byte[Math.min(CHUNK_BYTES, records.remaining())];
+            records.get(chunk);
+            outerFrames.add(new Frame.Message(0, TLS, Body.of(chunk)));
         }
     }
 
@@ -117,22 +117,22 @@ final class TlsCipher implements LinkCipher {
     public List<Frame> decrypt(Frame frame) throws LinkRefusedException {
         if (frame instanceof Frame.Message message && message.destination().equals(TLS)) {
             return read(message.body());
-        } else if (frame instanceof Frame.Refused refused && !hasHeardInside) {
+        } else if (frame instanceof Frame.Refused refused && !hasDecryptedData) {
             // The remote end may have no TLS session in which to send the reason
             return List.of(new Frame.Refused(LinkRefusedException.unauthenticated(refused.reason())));
         } else if (frame instanceof Frame.Welcome || frame instanceof Frame.Proof) {
             return List.of();
-        } else if (frame instanceof Frame.Accepted && hasHeardInside) {
+        } else if (frame instanceof Frame.Accepted && hasDecryptedData) {
             // Allowed only after decrypting data, because this frame lifts the pipe's limits for unauthenticated input
             return List.of();
         }
-        throw LinkRefusedException.changedOnItsWay();
+        throw LinkRefusedException.tamperedInTransit();
     }
 
     private List<Frame> read(Body records) throws LinkRefusedException {
         try {
             ByteBuffer plain = session.read(ByteBuffer.wrap(records.array, records.offset, records.length()));
-            hasHeardInside |= plain.hasRemaining();
+            hasDecryptedData |= plain.hasRemaining();
             unread = unread.hasRemaining()
                     ? ByteBuffer.allocate(unread.remaining() + plain.remaining())
                             .put(unread)
@@ -143,13 +143,13 @@ final class TlsCipher implements LinkCipher {
             throw failed(e);
         }
         try {
-            return wholeGroups();
+            return readCompleteGroups();
         } catch (MalformedMessageException e) {
             throw new LinkRefusedException(Cause.MALFORMED, String.valueOf(e.getMessage()));
         }
     }
 
-    private List<Frame> wholeGroups() throws MalformedMessageException, LinkRefusedException {
+    private List<Frame> readCompleteGroups() throws MalformedMessageException, LinkRefusedException {
         List<Frame> frames = new ArrayList<>();
         while (unread.remaining() >= Integer.BYTES) {
             int begin = unread.position() + Integer.BYTES;
@@ -168,8 +168,8 @@ final class TlsCipher implements LinkCipher {
 
     private LinkRefusedException failed(Exception failure) {
         hasFailed = true;
-        return hasHeardInside
-                ? LinkRefusedException.changedOnItsWay()
+        return hasDecryptedData
+                ? LinkRefusedException.tamperedInTransit()
                 : new LinkRefusedException(
                         Cause.SECRET,
                         "the TLS handshake has failed: " + failure.getMessage()

@@ -11,7 +11,7 @@ import java.util.Arrays;
  */
 public class WireReader {
 
-    private static final int MOST_BYTES_OF_A_CHARACTER = 3;
+    private static final int MAX_BYTES_PER_CHARACTER = 3;
     private static final char REPLACEMENT = '\uFFFD';
     private static final int LAST_SHIFT = 63;
 
@@ -44,7 +44,7 @@ public class WireReader {
 
     /** {@return the next byte, from 0 to 255} */
     public final int octet() throws MalformedMessageException {
-        if (left() == 0) {
+        if (remaining() == 0) {
             throw malformed("it ends too early");
         }
         return bytes[next++] & 0xFF;
@@ -60,17 +60,17 @@ public class WireReader {
     }
 
     /** {@return a number from 0 to {@code max}} */
-    public final long number(long most) throws MalformedMessageException {
-        long value = groups();
-        if (value < 0 || value > most) {
-            throw malformed("the number " + Long.toUnsignedString(value) + " is above " + most);
+    public final long number(long max) throws MalformedMessageException {
+        long value = varint();
+        if (value < 0 || value > max) {
+            throw malformed("the number " + Long.toUnsignedString(value) + " is above " + max);
         }
         return value;
     }
 
     /** {@return a number that may be negative} */
     public final long signed() throws MalformedMessageException {
-        long value = groups();
+        long value = varint();
         return value >>> 1 ^ -(value & 1);
     }
 
@@ -80,31 +80,31 @@ public class WireReader {
     }
 
     /** {@return a single-byte number from 0 to {@code max}} */
-    public final int choice(int most) throws MalformedMessageException {
+    public final int choice(int max) throws MalformedMessageException {
         int value = octet();
-        if (value > most) {
-            throw malformed("the byte " + value + " is above " + most);
+        if (value > max) {
+            throw malformed("the byte " + value + " is above " + max);
         }
         return value;
     }
 
     /** {@return the number of elements that follow, each at least {@code minBytes} long} */
-    public final int count(int most, int leastBytes) throws MalformedMessageException {
-        int count = (int) number(most);
-        if (count > left() / leastBytes) {
-            throw malformed(count + " elements cannot fit into the " + left() + " bytes that are left");
+    public final int count(int max, int minBytes) throws MalformedMessageException {
+        int count = (int) number(max);
+        if (count > remaining() / minBytes) {
+            throw malformed(count + " elements cannot fit into the " + remaining() + " bytes that are left");
         }
         return count;
     }
 
-    public final String text(int mostCharacters) throws MalformedMessageException {
-        int size = count(MOST_BYTES_OF_A_CHARACTER * mostCharacters, 1);
+    public final String text(int maxCharacters) throws MalformedMessageException {
+        int size = count(MAX_BYTES_PER_CHARACTER * maxCharacters, 1);
         if (size == 0) {
             return "";
         }
         String text = new String(bytes, next, size, StandardCharsets.UTF_8);
-        if (text.length() > mostCharacters) {
-            throw malformed("a text has " + text.length() + " characters, but the maximum is " + mostCharacters);
+        if (text.length() > maxCharacters) {
+            throw malformed("a text has " + text.length() + " characters, but the maximum is " + maxCharacters);
         }
         // Decoding replaces invalid UTF-8 with this character
         if (text.indexOf(REPLACEMENT) >= 0
@@ -118,7 +118,7 @@ public class WireReader {
 
     /** {@return whether the given text came next and was skipped} Matches only short ASCII strings. */
     protected final boolean skipText(String text) {
-        if (left() <= text.length() || bytes[next] != text.length()) {
+        if (remaining() <= text.length() || bytes[next] != text.length()) {
             return false;
         }
         for (int i = 0; i < text.length(); i++) {
@@ -131,23 +131,23 @@ public class WireReader {
     }
 
     /** {@return a copy of the next byte array} */
-    public final byte[] bytes(int most) throws MalformedMessageException {
-        int size = count(most, 1);
+    public final byte[] bytes(int max) throws MalformedMessageException {
+        int size = count(max, 1);
         next += size;
         return Arrays.copyOfRange(bytes, next - size, next);
     }
 
     /** {@return the same bytes as {@link #bytes}, as a view of the input instead of a copy} */
-    public final Body body(int most) throws MalformedMessageException {
-        int size = count(most, 1);
+    public final Body body(int max) throws MalformedMessageException {
+        int size = count(max, 1);
         next += size;
         return Body.of(bytes, next - size, size);
     }
 
     /** Verifies that no unread bytes remain. */
     public final void end() throws MalformedMessageException {
-        if (left() != 0) {
-            throw malformed(left() + " bytes are left over");
+        if (remaining() != 0) {
+            throw malformed(remaining() + " bytes are left over");
         }
     }
 
@@ -159,14 +159,14 @@ public class WireReader {
 
     /** {@return whether unread bytes remain} */
     public final boolean hasMore() {
-        return left() > 0;
+        return remaining() > 0;
     }
 
-    private int left() {
+    private int remaining() {
         return end - next;
     }
 
-    private long groups() throws MalformedMessageException {
+    private long varint() throws MalformedMessageException {
         long value = 0;
         for (int shift = 0; ; shift += 7) {
             int group = octet();

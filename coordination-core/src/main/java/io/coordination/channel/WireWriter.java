@@ -12,10 +12,10 @@ import java.util.Arrays;
  */
 public class WireWriter {
 
-    private static final int TYPICAL = 128;
-    private static final int FIRST_OF_SEVERAL_BYTES = 0x80;
+    private static final int DEFAULT_CAPACITY = 128;
+    private static final int FIRST_NON_ASCII = 0x80;
 
-    private final int longest;
+    private final int maxLength;
     private byte[] bytes;
     private int length;
 
@@ -25,19 +25,19 @@ public class WireWriter {
     }
 
     /** Creates a writer with the given maximum length in bytes. */
-    public WireWriter(int longest) {
-        this(longest, TYPICAL);
+    public WireWriter(int maxLength) {
+        this(maxLength, DEFAULT_CAPACITY);
     }
 
     /** Creates a writer with the given maximum length and initial capacity in bytes. */
-    public WireWriter(int longest, int expected) {
-        this.longest = longest;
-        this.bytes = new byte[Math.min(longest, expected)];
+    public WireWriter(int maxLength, int initialCapacity) {
+        this.maxLength = maxLength;
+        this.bytes = new byte[Math.min(maxLength, initialCapacity)];
     }
 
     /** Writes one byte, from 0 to 255. */
     public final void octet(int value) {
-        room(1);
+        ensureCapacity(1);
         bytes[length++] = (byte) value;
     }
 
@@ -49,17 +49,17 @@ public class WireWriter {
     }
 
     /** Writes a number from 0 to {@code max}. Smaller numbers take fewer bytes. */
-    public final void number(long value, long most) {
-        if (value < 0 || value > most) {
+    public final void number(long value, long max) {
+        if (value < 0 || value > max) {
             throw new IllegalArgumentException(
-                    "The number to send must be from 0 to " + most + ", but is " + value + ".");
+                    "The number to send must be from 0 to " + max + ", but is " + value + ".");
         }
-        groups(value);
+        varint(value);
     }
 
     /** Writes a signed number. Numbers closer to 0 take fewer bytes. */
     public final void signed(long value) {
-        groups(value << 1 ^ value >> Long.SIZE - 1);
+        varint(value << 1 ^ value >> Long.SIZE - 1);
     }
 
     /**
@@ -71,9 +71,9 @@ public class WireWriter {
     }
 
     /** Writes a length-prefixed UTF-8 string. */
-    public final void text(String text, int mostCharacters) {
-        if (text.length() > mostCharacters) {
-            throw new IllegalArgumentException("The text to send must have at most " + mostCharacters + " characters, but has " + text.length() + ".");
+    public final void text(String text, int maxCharacters) {
+        if (text.length() > maxCharacters) {
+            throw new IllegalArgumentException("The text to send must have at most " + maxCharacters + " characters, but has " + text.length() + ".");
         }
         if (isAscii(text)) {
             bytes(text.getBytes(StandardCharsets.US_ASCII));
@@ -90,7 +90,7 @@ public class WireWriter {
 
     private static boolean isAscii(String text) {
         for (int i = 0; i < text.length(); i++) {
-            if (text.charAt(i) >= FIRST_OF_SEVERAL_BYTES) {
+            if (text.charAt(i) >= FIRST_NON_ASCII) {
                 return false;
             }
         }
@@ -108,8 +108,8 @@ public class WireWriter {
     }
 
     private void append(byte[] from, int offset, int size) {
-        groups(size);
-        room(size);
+        varint(size);
+        ensureCapacity(size);
         System.arraycopy(from, offset, bytes, length, size);
         length += size;
     }
@@ -121,7 +121,7 @@ public class WireWriter {
 
     /** {@return the written bytes as a message} The writer must not be used afterward. */
     public final Body body() {
-        return bytes.length - length <= TYPICAL + length / 16 ? Body.of(bytes, 0, length) : Body.of(toBytes());
+        return bytes.length - length <= DEFAULT_CAPACITY + length / 16 ? Body.of(bytes, 0, length) : Body.of(toBytes());
     }
 
     /**
@@ -147,21 +147,21 @@ public class WireWriter {
     }
 
     /** Writes seven bits per byte, least significant first. The high bit indicates that another byte follows. */
-    private void groups(long value) {
-        long left = value;
-        while ((left & ~0x7FL) != 0) {
-            octet((int) (left & 0x7F | 0x80));
-            left >>>= 7;
+    private void varint(long value) {
+        long remaining = value;
+        while ((remaining & ~0x7FL) != 0) {
+            octet((int) (remaining & 0x7F | 0x80));
+            remaining >>>= 7;
         }
-        octet((int) left);
+        octet((int) remaining);
     }
 
-    private void room(int more) {
-        if (length + more > longest) {
-            throw new IllegalArgumentException("The data to send must not be longer than " + longest + " bytes.");
+    private void ensureCapacity(int additional) {
+        if (length + additional > maxLength) {
+            throw new IllegalArgumentException("The data to send must not be longer than " + maxLength + " bytes.");
         }
-        if (length + more > bytes.length) {
-            bytes = Arrays.copyOf(bytes, Math.max(length + more, 2 * bytes.length));
+        if (length + additional > bytes.length) {
+            bytes = Arrays.copyOf(bytes, Math.max(length + additional, 2 * bytes.length));
         }
     }
 }

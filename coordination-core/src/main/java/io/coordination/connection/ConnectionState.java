@@ -42,18 +42,18 @@ public enum ConnectionState {
                 .transition(RECONNECTING, FAILED)
                 .transition(RECONNECTING, DISCONNECTED)
                 .transition(FAILED, CONNECTING)
-                .transitionFromAny(CLOSED, plain -> plain)
+                .transitionFromAny(CLOSED, transition -> transition)
                 .build();
     }
 
     /** Returns the next state of the connection to the other instances, or null if the state is up to date. */
     @Nullable
-    ConnectionState nextOfLinks(List<Member> members, boolean areDiscovered) {
-        boolean isHopeless = members.stream().allMatch(member -> member.state() == MemberState.GONE);
+    ConnectionState nextStateForLinks(List<Member> members, boolean areDiscovered) {
+        boolean areAllGone = members.stream().allMatch(member -> member.state() == MemberState.GONE);
         // The only instance of an application is not missing any link
         boolean isLinked =
-                members.stream().anyMatch(member -> member.state() == MemberState.UP) || isHopeless && areDiscovered;
-        ConnectionState withoutLink = isHopeless ? FAILED : null;
+                members.stream().anyMatch(member -> member.state() == MemberState.UP) || areAllGone && areDiscovered;
+        ConnectionState withoutLink = areAllGone ? FAILED : null;
         return switch (this) {
             case DISCONNECTED -> CONNECTING;
             case CONNECTING -> isLinked ? CONNECTED : null;

@@ -11,14 +11,14 @@ import java.util.TreeMap;
 final class KnownConnections {
 
     /** The maximum number of connections per instance. */
-    static final int MOST_NAMES = 100;
+    static final int MAX_CONNECTIONS = 100;
 
     /** Reports from additional instances are dropped until one of the known instances has gone. */
-    static final int MOST_OWNERS = 512;
+    static final int MAX_OWNERS = 512;
 
-    private static final long TRIES_AGAIN = Duration.ofSeconds(1).toNanos();
+    private static final long RETRY_DELAY_NANOS = Duration.ofSeconds(1).toNanos();
 
-    private final Outlet outlet;
+    private final Callbacks callbacks;
     private final Map<String, Owner> owners = new TreeMap<>();
 
     /** Keyed by connection name. A later report replaces an earlier report. */
@@ -26,65 +26,65 @@ final class KnownConnections {
 
     private long publishAt = Alarm.NEVER;
 
-    interface Outlet {
-        void heard(Heard heard);
+    interface Callbacks {
+        void received(ReceivedReport received);
 
         /** May be followed by {@link KnownConnections#refused}. */
         void publish(Report report);
     }
 
-    private record Owner(ProcessId process, Map<String, Heard> connections) {}
+    private record Owner(ProcessId process, Map<String, ReceivedReport> connections) {}
 
     /** @param at the time of receipt, in nanoseconds */
-    record Heard(Report report, long at) {}
+    record ReceivedReport(Report report, long at) {}
 
-    KnownConnections(Outlet outlet) {
-        this.outlet = outlet;
+    KnownConnections(Callbacks callbacks) {
+        this.callbacks = callbacks;
     }
 
     /** Records a state change of one of this instance's connections. */
     void changed(Report report, long now) {
-        hear(report, now);
+        receive(report, now);
         unpublished.put(report.name(), report);
         publishAt = now;
     }
 
     void refused(Report report, long now) {
         unpublished.putIfAbsent(report.name(), report);
-        publishAt = Math.min(publishAt, now + TRIES_AGAIN);
+        publishAt = Math.min(publishAt, now + RETRY_DELAY_NANOS);
     }
 
     /** Returns the time at which the next tick is due. */
     long tick(long now) {
         if (publishAt <= now) {
             publishAt = Alarm.NEVER;
-            unpublished.values().forEach(outlet::publish);
+            unpublished.values().forEach(callbacks::publish);
             unpublished.clear();
         }
         return publishAt;
     }
 
     /** Drops the report if it is stale or a limit has been reached. */
-    void hear(Report report, long now) {
+    void receive(Report report, long now) {
         String node = report.owner().nodeId();
         Owner owner = owners.get(node);
         if (owner == null || owner.process.incarnation() < report.owner().incarnation()) {
-            if (owner == null && owners.size() >= MOST_OWNERS) {
+            if (owner == null && owners.size() >= MAX_OWNERS) {
                 return;
             }
             // A new process of the instance discards the connections of its predecessor
             owner = new Owner(report.owner(), new TreeMap<>());
             owners.put(node, owner);
         }
-        Heard before = owner.connections.get(report.name());
-        boolean isOld = !owner.process.equals(report.owner())
-                || (before == null
-                        ? owner.connections.size() >= MOST_NAMES
-                        : before.report().version() >= report.version());
-        if (!isOld) {
-            Heard heard = new Heard(report, now);
-            owner.connections.put(report.name(), heard);
-            outlet.heard(heard);
+        ReceivedReport previous = owner.connections.get(report.name());
+        boolean isIgnored = !owner.process.equals(report.owner())
+                || (previous == null
+                        ? owner.connections.size() >= MAX_CONNECTIONS
+                        : previous.report().version() >= report.version());
+        if (!isIgnored) {
+            ReceivedReport received = new ReceivedReport(report, now);
+            owner.connections.put(report.name(), received);
+            callbacks.received(received);
         }
     }
 
@@ -93,7 +93,7 @@ final class KnownConnections {
         owners.keySet().retainAll(nodes);
     }
 
-    List<Heard> all() {
+    List<ReceivedReport> all() {
         return owners.values().stream()
                 .flatMap(owner -> owner.connections.values().stream())
                 .toList();

@@ -10,7 +10,7 @@ import io.coordination.causal.Subscriber;
 import io.coordination.channel.Body;
 import io.coordination.channel.Channel;
 import io.coordination.channel.Member;
-import io.coordination.connection.KnownConnections.Heard;
+import io.coordination.connection.KnownConnections.ReceivedReport;
 import io.coordination.runtime.InterruptibleThread;
 import io.coordination.runtime.Observers;
 import io.coordination.runtime.Stepper;
@@ -39,9 +39,9 @@ final class PublishedConnections implements ConnectionStateSynchronizer {
 
     static final String TOPIC = "coordination.connections";
 
-    private static final PublishOptions AT_ONCE =
+    private static final PublishOptions WITHOUT_WAITING =
             PublishOptions.defaults().withWaitAtMost(Duration.ZERO).withConfirmWithin(Duration.ZERO);
-    private static final long FAREWELL_MILLIS = 1_000;
+    private static final long SHUTDOWN_TIMEOUT_MILLIS = 1_000;
 
     private final ProcessId self;
     private final CrossInstanceSynchronizer messages;
@@ -52,7 +52,7 @@ final class PublishedConnections implements ConnectionStateSynchronizer {
     private final List<Consumer<? super ConnectionStatus>> watchers = new CopyOnWriteArrayList<>();
 
     // Accessed only within stepper steps
-    private final Map<String, AtomicStateManager<ConnectionState, ?>> own = new TreeMap<>();
+    private final Map<String, AtomicStateManager<ConnectionState, ?>> localConnections = new TreeMap<>();
     private final KnownConnections known = new KnownConnections(new Effects());
     private boolean isStarted;
     private boolean isClosed;
@@ -74,15 +74,15 @@ final class PublishedConnections implements ConnectionStateSynchronizer {
         }
         AtomicStateManager<ConnectionState, E> machine = managers.start(definition, name);
         stepper.act(now -> {
-            if (own.containsKey(name)) {
+            if (localConnections.containsKey(name)) {
                 throw new IllegalArgumentException(
                         "A connection named \"" + name + "\" already exists. Use a different name.");
             }
-            if (own.size() >= KnownConnections.MOST_NAMES) {
+            if (localConnections.size() >= KnownConnections.MAX_CONNECTIONS) {
                 throw new IllegalArgumentException(
-                        "There are already " + KnownConnections.MOST_NAMES + " connections, which is the maximum.");
+                        "There are already " + KnownConnections.MAX_CONNECTIONS + " connections, which is the maximum.");
             }
-            own.put(name, machine);
+            localConnections.put(name, machine);
         });
         // The state machine calls this before its next transition, so versions arrive in order
         Object unused = machine.watch((before, state) -> {
@@ -92,12 +92,12 @@ final class PublishedConnections implements ConnectionStateSynchronizer {
         return machine;
     }
 
-    private final class Effects implements KnownConnections.Outlet {
+    private final class Effects implements KnownConnections.Callbacks {
 
         @Override
-        public void heard(Heard heard) {
+        public void received(ReceivedReport received) {
             stepper.afterwards(() -> {
-                ConnectionStatus status = status(heard, heard.at());
+                ConnectionStatus status = status(received, received.at());
                 new Observers<Consumer<? super ConnectionStatus>>(watchers).tell(watcher -> watcher.accept(status));
             });
         }
@@ -106,8 +106,8 @@ final class PublishedConnections implements ConnectionStateSynchronizer {
         public void publish(Report report) {
             stepper.afterwards(() -> {
                 try {
-                    Object unused = messages.publish(TOPIC, body(report.toText()), AT_ONCE);
-                } catch (MessageRefusedException later) {
+                    Object unused = messages.publish(TOPIC, body(report.toText()), WITHOUT_WAITING);
+                } catch (MessageRefusedException refused) {
                     stepper.act(now -> known.refused(report, now));
                 }
             });
@@ -125,7 +125,7 @@ final class PublishedConnections implements ConnectionStateSynchronizer {
     private void received(ReceivedMessage<Body> message) {
         Report report = Report.parse(text(message.payload()));
         if (report.owner().equals(message.id().sender())) {
-            stepper.act(now -> known.hear(report, now));
+            stepper.act(now -> known.receive(report, now));
         }
     }
 
@@ -135,13 +135,13 @@ final class PublishedConnections implements ConnectionStateSynchronizer {
         @Override
         public Body snapshot() {
             return stepper.take(now ->
-                    body(Report.toText(known.all().stream().map(Heard::report).toList())));
+                    body(Report.toText(known.all().stream().map(ReceivedReport::report).toList())));
         }
 
         @Override
         public void restore(Body state) {
             List<Report> reports = Report.parseAll(text(state));
-            stepper.act(now -> reports.forEach(report -> known.hear(report, now)));
+            stepper.act(now -> reports.forEach(report -> known.receive(report, now)));
         }
     }
 
@@ -159,25 +159,25 @@ final class PublishedConnections implements ConnectionStateSynchronizer {
                 Subscriber.of(TOPIC, Body.class, this::received).withTransfer(Body.class, new Transfer()));
         if (channel != null) {
             AtomicStateManager<ConnectionState, Void> links = register(INSTANCES);
-            Object unusedToo = channel.watch(change -> workers.execute(() -> follow(links)));
-            workers.execute(() -> follow(links));
+            Object unusedWatch = channel.watch(change -> workers.execute(() -> updateLinkState(links)));
+            workers.execute(() -> updateLinkState(links));
         }
     }
 
     /** Loops, because the links may have changed again in the meantime. */
-    private void follow(AtomicStateManager<ConnectionState, Void> links) {
+    private void updateLinkState(AtomicStateManager<ConnectionState, Void> links) {
         try {
             ConnectionState next = next(links.state());
             while (next != null && links.transitionTo(next).isDone()) {
                 next = next(links.state());
             }
-        } catch (InterruptedException stopped) {
+        } catch (InterruptedException interrupted) {
             InterruptibleThread.interruptAgain();
         }
     }
 
     private @Nullable ConnectionState next(ConnectionState state) {
-        return state.nextOfLinks(members(), channel != null && channel.discovers());
+        return state.nextStateForLinks(members(), channel != null && channel.discovers());
     }
 
     private List<Member> members() {
@@ -194,14 +194,14 @@ final class PublishedConnections implements ConnectionStateSynchronizer {
                 known.retain(nodes);
             }
             return known.all().stream()
-                    .map(heard -> status(heard, now))
+                    .map(received -> status(received, now))
                     .sorted(Comparator.comparing(status -> !status.owner().equals(self)))
                     .toList();
         });
     }
 
-    private ConnectionStatus status(Heard heard, long now) {
-        Report report = heard.report();
+    private ConnectionStatus status(ReceivedReport received, long now) {
+        Report report = received.report();
         boolean isSuspected = !report.owner().equals(self)
                 && members().stream().noneMatch(member -> report.owner().equals(member.linked()));
         return new ConnectionStatus(
@@ -209,7 +209,7 @@ final class PublishedConnections implements ConnectionStateSynchronizer {
                 report.name(),
                 report.state(),
                 report.version(),
-                Duration.ofNanos(now - heard.at()),
+                Duration.ofNanos(now - received.at()),
                 isSuspected);
     }
 
@@ -224,16 +224,16 @@ final class PublishedConnections implements ConnectionStateSynchronizer {
         List<AtomicStateManager<ConnectionState, ?>> closing = stepper.take(now -> {
             boolean wasClosed = isClosed;
             isClosed = true;
-            return wasClosed ? List.of() : List.copyOf(own.values());
+            return wasClosed ? List.of() : List.copyOf(localConnections.values());
         });
         CompletableFuture<?>[] closed = closing.stream()
                 .map(machine -> machine.transitionToAsync(ConnectionState.CLOSED))
                 .toArray(CompletableFuture<?>[]::new);
         try {
-            CompletableFuture.allOf(closed).get(FAREWELL_MILLIS, TimeUnit.MILLISECONDS);
+            CompletableFuture.allOf(closed).get(SHUTDOWN_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
         } catch (InterruptedException interrupted) {
             InterruptibleThread.interruptAgain();
-        } catch (ExecutionException | TimeoutException late) {
+        } catch (ExecutionException | TimeoutException ex) {
             // The other instances will then mark this connection as suspected
         }
         stepper.close();

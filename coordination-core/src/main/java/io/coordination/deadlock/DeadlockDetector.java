@@ -7,8 +7,8 @@ import io.coordination.channel.Destination;
 import io.coordination.channel.Lane;
 import io.coordination.channel.MalformedMessageException;
 import io.coordination.channel.Member;
-import io.coordination.deadlock.DeadlockMessage.Answer;
-import io.coordination.deadlock.DeadlockMessage.Question;
+import io.coordination.deadlock.DeadlockMessage.HoldsResponse;
+import io.coordination.deadlock.DeadlockMessage.HoldsRequest;
 import io.coordination.lock.Deadlock;
 import io.coordination.lock.Deadlock.Hold;
 import io.coordination.lock.Deadlock.Wait;
@@ -35,7 +35,7 @@ public final class DeadlockDetector implements AutoCloseable {
 
     static final Destination DESTINATION = new Destination("deadlocks");
 
-    private static final long ROUND = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long ROUND_INTERVAL = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final ProcessId self;
     private final LongWaits waits;
@@ -43,7 +43,7 @@ public final class DeadlockDetector implements AutoCloseable {
     private final Stepper stepper;
 
     // Guarded by the stepper
-    private final KnownHolds known = new KnownHolds();
+    private final KnownHolds knownHolds = new KnownHolds();
     private long nextRound = Alarm.NEVER;
 
     private DeadlockDetector(ProcessId self, LongWaits waits, Channel channel, TimeSource time, Scheduler scheduler) {
@@ -80,34 +80,34 @@ public final class DeadlockDetector implements AutoCloseable {
 
     private long beginRoundIfDue(long now) {
         if (nextRound <= now) {
-            List<Wait> own = waits.all();
-            nextRound = own.isEmpty() ? Alarm.NEVER : now + ROUND;
-            ask(known.beginRound(own));
+            List<Wait> ownWaits = waits.all();
+            nextRound = ownWaits.isEmpty() ? Alarm.NEVER : now + ROUND_INTERVAL;
+            query(knownHolds.beginRound(ownWaits));
         }
         return nextRound;
     }
 
     private void received(ProcessId from, Body body) throws MalformedMessageException {
         DeadlockMessage message = DeadlockWire.read(from, body);
-        if (message instanceof Question question) {
-            Answer answer = new Answer(from.incarnation(), question.round(), ownHolds(question.resources()));
-            send(from.nodeId(), DeadlockWire.write(answer));
-        } else if (message instanceof Answer answer && answer.incarnation() == self.incarnation()) {
-            stepper.act(now -> ask(known.answered(answer.round(), answer.holds())));
+        if (message instanceof HoldsRequest request) {
+            HoldsResponse response = new HoldsResponse(from.incarnation(), request.round(), ownHolds(request.resources()));
+            send(from.nodeId(), DeadlockWire.write(response));
+        } else if (message instanceof HoldsResponse response && response.incarnation() == self.incarnation()) {
+            stepper.act(now -> query(knownHolds.onResponse(response.round(), response.holds())));
         }
     }
 
     /** Queries this instance and the others, and aborts the waits of victims in this instance. */
-    private void ask(List<Resource> first) {
-        List<Resource> all = new ArrayList<>();
-        for (List<Resource> next = first; !next.isEmpty(); next = known.answered(known.round(), ownHolds(next))) {
-            all.addAll(next);
+    private void query(List<Resource> initial) {
+        List<Resource> queried = new ArrayList<>();
+        for (List<Resource> next = initial; !next.isEmpty(); next = knownHolds.onResponse(knownHolds.round(), ownHolds(next))) {
+            queried.addAll(next);
         }
-        if (!all.isEmpty()) {
-            Question question = new Question(known.round(), all);
-            stepper.afterwards(() -> sendToAll(DeadlockWire.write(question)));
+        if (!queried.isEmpty()) {
+            HoldsRequest request = new HoldsRequest(knownHolds.round(), queried);
+            stepper.afterwards(() -> sendToAll(DeadlockWire.write(request)));
         }
-        for (Deadlock deadlock : known.deadlocks()) {
+        for (Deadlock deadlock : knownHolds.deadlocks()) {
             if (deadlock.victim().caller().process().equals(self)) {
                 stepper.afterwards(() -> waits.refuseVictim(deadlock));
             }

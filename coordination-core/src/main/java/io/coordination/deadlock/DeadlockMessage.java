@@ -9,7 +9,7 @@ import java.util.Map;
 sealed interface DeadlockMessage {
 
     /** Queries which of these resources are held by threads that have a long wait. */
-    record Question(long round, List<Resource> resources) implements DeadlockMessage {}
+    record HoldsRequest(long round, List<Resource> resources) implements DeadlockMessage {}
 
     /**
      * The holds that existed when a request arrived. Resources without such a hold are omitted.
@@ -17,5 +17,5 @@ sealed interface DeadlockMessage {
      * @param incarnation the incarnation of the requesting process
      * @param round the round of the request
      */
-    record Answer(long incarnation, long round, Map<Resource, List<Hold>> holds) implements DeadlockMessage {}
+    record HoldsResponse(long incarnation, long round, Map<Resource, List<Hold>> holds) implements DeadlockMessage {}
 }

@@ -7,8 +7,8 @@ import io.coordination.channel.Body;
 import io.coordination.channel.MalformedMessageException;
 import io.coordination.channel.WireReader;
 import io.coordination.channel.WireWriter;
-import io.coordination.deadlock.DeadlockMessage.Answer;
-import io.coordination.deadlock.DeadlockMessage.Question;
+import io.coordination.deadlock.DeadlockMessage.HoldsResponse;
+import io.coordination.deadlock.DeadlockMessage.HoldsRequest;
 import io.coordination.lock.Deadlock.Hold;
 import io.coordination.lock.Deadlock.Wait;
 import io.coordination.lock.Holder;
@@ -28,26 +28,26 @@ final class DeadlockWire {
     /** The maximum number of bodies into which a request or response is split. Further entries are omitted. */
     static final int MAXIMUM_BODIES = 4;
 
-    private static final int QUESTION = 0;
-    private static final int ANSWER = 1;
+    private static final int REQUEST = 0;
+    private static final int RESPONSE = 1;
     private static final int MAXIMUM_HOLDERS = 64;
-    private static final int LONGEST_THREAD = 128;
-    private static final int LONGEST_ENTRY = 60 * 1024;
+    private static final int MAX_THREAD_NAME_LENGTH = 128;
+    private static final int MAX_ENTRY_BYTES = 60 * 1024;
 
     private DeadlockWire() {}
 
-    static List<Body> write(Question question) {
-        return split(question.resources(), DeadlockWire::writeResource, out -> {
-            out.octet(QUESTION);
-            out.number(question.round(), Long.MAX_VALUE);
+    static List<Body> write(HoldsRequest request) {
+        return split(request.resources(), DeadlockWire::writeResource, out -> {
+            out.octet(REQUEST);
+            out.number(request.round(), Long.MAX_VALUE);
         });
     }
 
-    static List<Body> write(Answer answer) {
-        return split(answer.holds().entrySet(), DeadlockWire::writeHolds, out -> {
-            out.octet(ANSWER);
-            out.number(answer.round(), Long.MAX_VALUE);
-            out.number(answer.incarnation(), Long.MAX_VALUE);
+    static List<Body> write(HoldsResponse response) {
+        return split(response.holds().entrySet(), DeadlockWire::writeHolds, out -> {
+            out.octet(RESPONSE);
+            out.number(response.round(), Long.MAX_VALUE);
+            out.number(response.incarnation(), Long.MAX_VALUE);
         });
     }
 
@@ -58,7 +58,7 @@ final class DeadlockWire {
         for (T entry : entries) {
             WireWriter trial = new WireWriter(Integer.MAX_VALUE);
             write.accept(trial, entry);
-            if (trial.length() > LONGEST_ENTRY) {
+            if (trial.length() > MAX_ENTRY_BYTES) {
                 continue;
             }
             if (bodies.isEmpty() || bodies.get(bodies.size() - 1).length() + trial.length() > Body.LONGEST) {
@@ -82,16 +82,16 @@ final class DeadlockWire {
             Wait wait = hold.holder();
             out.number(wait.number(), Long.MAX_VALUE);
             out.signed(wait.deadlineMicros());
-            out.text(sendable(wait.caller().thread()), LONGEST_THREAD);
+            out.text(sanitize(wait.caller().thread()), MAX_THREAD_NAME_LENGTH);
             out.number(wait.wanted().size(), LockOptions.MAXIMUM_PERMITS);
             wait.wanted().forEach(wanted -> writeResource(out, wanted));
         }
     }
 
     /** Truncates the thread name, and replaces unpaired surrogates. */
-    private static String sendable(String thread) {
+    private static String sanitize(String thread) {
         return new String(
-                thread.substring(0, Math.min(thread.length(), LONGEST_THREAD)).getBytes(UTF_8), UTF_8);
+                thread.substring(0, Math.min(thread.length(), MAX_THREAD_NAME_LENGTH)).getBytes(UTF_8), UTF_8);
     }
 
     private static void writeResource(WireWriter out, Resource resource) {
@@ -102,7 +102,7 @@ final class DeadlockWire {
     static DeadlockMessage read(ProcessId from, Body body) throws MalformedMessageException {
         Reader in = new Reader(body);
         try {
-            return in.choice(ANSWER) == QUESTION ? in.question() : in.answer(from);
+            return in.choice(RESPONSE) == REQUEST ? in.request() : in.response(from);
         } catch (IllegalArgumentException invalid) {
             throw in.malformed(String.valueOf(invalid.getMessage()));
         }
@@ -114,36 +114,36 @@ final class DeadlockWire {
             super(body);
         }
 
-        Question question() throws MalformedMessageException {
+        HoldsRequest request() throws MalformedMessageException {
             long round = number(Long.MAX_VALUE);
             List<Resource> resources = new ArrayList<>();
             while (hasMore()) {
                 resources.add(resource());
             }
-            return new Question(round, resources);
+            return new HoldsRequest(round, resources);
         }
 
-        Answer answer(ProcessId from) throws MalformedMessageException {
+        HoldsResponse response(ProcessId from) throws MalformedMessageException {
             long round = number(Long.MAX_VALUE);
             long incarnation = number(Long.MAX_VALUE);
             Map<Resource, List<Hold>> holds = new LinkedHashMap<>();
             while (hasMore()) {
                 Resource resource = resource();
-                List<Hold> ofResource = new ArrayList<>();
-                for (int left = count(MAXIMUM_HOLDERS, 1); left > 0; left--) {
-                    ofResource.add(new Hold(resource, waitOf(from)));
+                List<Hold> resourceHolds = new ArrayList<>();
+                for (int remaining = count(MAXIMUM_HOLDERS, 1); remaining > 0; remaining--) {
+                    resourceHolds.add(new Hold(resource, readWait(from)));
                 }
-                holds.put(resource, ofResource);
+                holds.put(resource, resourceHolds);
             }
-            return new Answer(incarnation, round, holds);
+            return new HoldsResponse(incarnation, round, holds);
         }
 
-        private Wait waitOf(ProcessId process) throws MalformedMessageException {
+        private Wait readWait(ProcessId process) throws MalformedMessageException {
             long number = number(Long.MAX_VALUE);
             long deadline = signed();
-            Holder caller = new Holder(process, text(LONGEST_THREAD));
+            Holder caller = new Holder(process, text(MAX_THREAD_NAME_LENGTH));
             List<Resource> wanted = new ArrayList<>();
-            for (int left = count(LockOptions.MAXIMUM_PERMITS, 1); left > 0; left--) {
+            for (int remaining = count(LockOptions.MAXIMUM_PERMITS, 1); remaining > 0; remaining--) {
                 wanted.add(resource());
             }
             return new Wait(caller, number, deadline, wanted);

@@ -30,11 +30,11 @@ final class KnownHolds {
     static final int MAXIMUM_RESOURCES = 4_096;
 
     /** The number of rounds after its request for which a response is retained. */
-    static final int ROUNDS_KEPT = 6;
+    static final int RETAINED_ROUNDS = 6;
 
     private final Map<Resource, Report> reports = new HashMap<>();
-    private final Set<Resource> asked = new HashSet<>();
-    private List<Wait> own = List.of();
+    private final Set<Resource> queried = new HashSet<>();
+    private List<Wait> ownWaits = List.of();
     private long round;
 
     /**
@@ -42,7 +42,7 @@ final class KnownHolds {
      *
      * @param knownSince the round in which each hold was first received
      */
-    private record Report(long askedIn, Map<Hold, Long> knownSince) {}
+    private record Report(long requestRound, Map<Hold, Long> knownSince) {}
 
     long round() {
         return round;
@@ -51,38 +51,38 @@ final class KnownHolds {
     /** Begins the next round with this instance's long waits. Returns the resources to query. */
     List<Resource> beginRound(List<Wait> waits) {
         round++;
-        own = waits;
-        asked.clear();
-        reports.values().removeIf(report -> isForgotten(report.askedIn));
-        List<Resource> toAsk = new ArrayList<>();
-        waits.forEach(wait -> follow(wait, toAsk));
-        reports.keySet().retainAll(asked);
-        return toAsk;
+        ownWaits = waits;
+        queried.clear();
+        reports.values().removeIf(report -> isExpired(report.requestRound));
+        List<Resource> toQuery = new ArrayList<>();
+        waits.forEach(wait -> follow(wait, toQuery));
+        reports.keySet().retainAll(queried);
+        return toQuery;
     }
 
     /** Processes a response from any instance, including this one. Returns further resources to query in this round. */
-    List<Resource> answered(long askedIn, Map<Resource, List<Hold>> answer) {
-        List<Resource> toAsk = new ArrayList<>();
-        if (askedIn > round || isForgotten(askedIn)) {
-            return toAsk;
+    List<Resource> onResponse(long requestRound, Map<Resource, List<Hold>> response) {
+        List<Resource> toQuery = new ArrayList<>();
+        if (requestRound > round || isExpired(requestRound)) {
+            return toQuery;
         }
-        answer.forEach((resource, holds) -> {
-            Report before = reports.get(resource);
-            if (asked.contains(resource) && (before == null || before.askedIn <= askedIn)) {
+        response.forEach((resource, holds) -> {
+            Report previous = reports.get(resource);
+            if (queried.contains(resource) && (previous == null || previous.requestRound <= requestRound)) {
                 Map<Hold, Long> knownSince = new LinkedHashMap<>();
                 for (Hold hold : holds) {
-                    knownSince.put(hold, before == null ? round : before.knownSince.getOrDefault(hold, round));
+                    knownSince.put(hold, previous == null ? round : previous.knownSince.getOrDefault(hold, round));
                 }
-                reports.put(resource, new Report(askedIn, knownSince));
-                holds.forEach(hold -> follow(hold.holder(), toAsk));
+                reports.put(resource, new Report(requestRound, knownSince));
+                holds.forEach(hold -> follow(hold.holder(), toQuery));
             }
         });
-        return toAsk;
+        return toQuery;
     }
 
     /** Returns the confirmed deadlocks between instances. All instances choose the same victim for a deadlock. */
     List<Deadlock> deadlocks() {
-        return DeadlockSearch.from(own, this::holdsOf).stream()
+        return DeadlockSearch.from(ownWaits, this::holdsOf).stream()
                 .filter(deadlock -> spansInstances(deadlock) && isConfirmed(deadlock))
                 .toList();
     }
@@ -96,28 +96,28 @@ final class KnownHolds {
     }
 
     private boolean isConfirmed(Deadlock deadlock) {
-        long allKnownIn = 0;
-        long oldestQuestion = Long.MAX_VALUE;
+        long allKnownRound = 0;
+        long oldestRequestRound = Long.MAX_VALUE;
         for (Hold hold : deadlock.holds()) {
             Report report = Objects.requireNonNull(reports.get(hold.resource()));
-            allKnownIn = Math.max(allKnownIn, Objects.requireNonNull(report.knownSince.get(hold)));
-            oldestQuestion = Math.min(oldestQuestion, report.askedIn);
+            allKnownRound = Math.max(allKnownRound, Objects.requireNonNull(report.knownSince.get(hold)));
+            oldestRequestRound = Math.min(oldestRequestRound, report.requestRound);
         }
-        return oldestQuestion > allKnownIn;
+        return oldestRequestRound > allKnownRound;
     }
 
-    private boolean isForgotten(long askedIn) {
-        return askedIn + ROUNDS_KEPT <= round;
+    private boolean isExpired(long requestRound) {
+        return requestRound + RETAINED_ROUNDS <= round;
     }
 
     /** Adds the resources that a wait depends on, unless they have already been queried in this round. */
-    private void follow(Wait start, List<Resource> toAsk) {
-        Deque<Wait> left = new ArrayDeque<>(List.of(start));
-        while (!left.isEmpty()) {
-            for (Resource wanted : left.pop().wanted()) {
-                if (asked.size() < MAXIMUM_RESOURCES && asked.add(wanted)) {
-                    toAsk.add(wanted);
-                    holdsOf(wanted).forEach(hold -> left.push(hold.holder()));
+    private void follow(Wait start, List<Resource> toQuery) {
+        Deque<Wait> pending = new ArrayDeque<>(List.of(start));
+        while (!pending.isEmpty()) {
+            for (Resource wanted : pending.pop().wanted()) {
+                if (queried.size() < MAXIMUM_RESOURCES && queried.add(wanted)) {
+                    toQuery.add(wanted);
+                    holdsOf(wanted).forEach(hold -> pending.push(hold.holder()));
                 }
             }
         }

@@ -37,13 +37,13 @@ final class Contacts {
     private final LinkSecurity security;
 
     /** Cached because creating a contact is expensive. */
-    private final Map<Registration, Contact> known = new HashMap<>();
+    private final Map<Registration, Contact> cache = new HashMap<>();
 
     Contacts(ProcessKey key, String mailbox, DirectTransport direct, LinkSecurity security) {
         this.key = key;
         this.direct = direct;
         this.security = security;
-        legacyKeys = security.objectionToLegacy() == null ? LegacyKeys.generate() : Optional.empty();
+        legacyKeys = security.legacyRejectionReason() == null ? LegacyKeys.generate() : Optional.empty();
         String legacyKey = legacyKeys.map(LegacyKeys::publicKey).orElse(Details.NO_KEY);
         ownDetails = new Details(legacyKey, key.fingerprint(), mailbox, direct.addresses()).text();
     }
@@ -52,9 +52,9 @@ final class Contacts {
         List<Registration> registrations = entries.stream()
                 .map(entry -> new Registration(entry.process(), entry.details()))
                 .toList();
-        known.keySet().retainAll(registrations);
+        cache.keySet().retainAll(registrations);
         return registrations.stream()
-                .map(registration -> known.computeIfAbsent(registration, this::read))
+                .map(registration -> cache.computeIfAbsent(registration, this::read))
                 .toList();
     }
 
@@ -63,9 +63,9 @@ final class Contacts {
         try {
             Details details = Details.parse(registration.details());
             String fingerprint = details.fingerprint();
-            return fingerprint != null ? withTls(process, details, fingerprint) : ofRelease02(process, details);
+            return fingerprint != null ? withTls(process, details, fingerprint) : withLegacyCipher(process, details);
         } catch (GeneralSecurityException | RuntimeException unusable) {
-            return without(
+            return unlinkable(
                     process,
                     "the registration of " + process + " cannot be used. Update one release at a time. " + unusable);
         }
@@ -79,13 +79,13 @@ final class Contacts {
         return new Contact(process, addresses(details), secret, tls);
     }
 
-    private Contact ofRelease02(ProcessId process, Details details) throws GeneralSecurityException {
+    private Contact withLegacyCipher(ProcessId process, Details details) throws GeneralSecurityException {
         if (legacyKeys.isEmpty()) {
-            return without(
+            return unlinkable(
                     process,
                     process + " runs release 0.2, which has no TLS. "
                             + Objects.requireNonNullElse(
-                                    security.objectionToLegacy(),
+                                    security.legacyRejectionReason(),
                                     "Its cipher needs X25519, which this Java runtime lacks. Update it."));
         }
         return new Contact(
@@ -105,7 +105,7 @@ final class Contacts {
      * Returns a contact that can never link, so that the health indicator and the page still show the instance. Its
      * secret is random.
      */
-    private static Contact without(ProcessId process, String problem) {
+    private static Contact unlinkable(ProcessId process, String problem) {
         String reason = LogText.of(problem);
         log.warn("Cannot establish a link: {}", reason);
         return new Contact(process, List.of(), Secret.of(new SecureNonces().get()), new Encryption.Impossible(reason));

@@ -19,9 +19,9 @@ record Details(String legacyKey, @Nullable String fingerprint, String mailbox, L
     static final String NO_KEY = "-";
 
     private static final String VERSION = "1";
-    private static final int LONGEST = 512;
+    private static final int MAX_LENGTH = 512;
     private static final int MAXIMUM_ADDRESSES = 16;
-    private static final int FIRST_ADDRESS = 3;
+    private static final int FIRST_ADDRESS_INDEX = 3;
     private static final Pattern MAILBOX = Pattern.compile("[0-9a-f]{32}");
     private static final Pattern WITH_FINGERPRINT = Pattern.compile("(.*)#tls=([\\w-]{43})");
 
@@ -31,13 +31,13 @@ record Details(String legacyKey, @Nullable String fingerprint, String mailbox, L
      * @throws IllegalArgumentException if the text is malformed
      */
     static Details parse(String text) {
-        require(text.length() <= LONGEST, "It must have at most " + LONGEST + " characters.");
+        require(text.length() <= MAX_LENGTH, "It must have at most " + MAX_LENGTH + " characters.");
         List<String> words = List.of(text.split(" "));
         require(
-                words.size() >= FIRST_ADDRESS && words.get(0).equals(VERSION),
+                words.size() >= FIRST_ADDRESS_INDEX && words.get(0).equals(VERSION),
                 "It must have version " + VERSION + ".");
         require(MAILBOX.matcher(words.get(2)).matches(), "Its mailbox must be 32 hexadecimal digits.");
-        List<String> addresses = new ArrayList<>(words.subList(FIRST_ADDRESS, words.size()));
+        List<String> addresses = new ArrayList<>(words.subList(FIRST_ADDRESS_INDEX, words.size()));
         String fingerprint = null;
         var first = WITH_FINGERPRINT.matcher(addresses.isEmpty() ? "" : addresses.get(0));
         if (first.matches()) {
@@ -52,9 +52,9 @@ record Details(String legacyKey, @Nullable String fingerprint, String mailbox, L
         return new Details(words.get(1), fingerprint, words.get(2), direct);
     }
 
-    private static void require(boolean holds, String otherwise) {
-        if (!holds) {
-            throw new IllegalArgumentException(otherwise);
+    private static void require(boolean condition, String message) {
+        if (!condition) {
+            throw new IllegalArgumentException(message);
         }
     }
 
@@ -66,7 +66,7 @@ record Details(String legacyKey, @Nullable String fingerprint, String mailbox, L
         List<String> words = new ArrayList<>(List.of(VERSION, legacyKey, mailbox));
         (addresses.isEmpty() ? List.of(addressInStore()) : addresses)
                 .forEach(address -> words.add(address.toASCIIString()));
-        words.set(FIRST_ADDRESS, words.get(FIRST_ADDRESS) + "#tls=" + fingerprint);
+        words.set(FIRST_ADDRESS_INDEX, words.get(FIRST_ADDRESS_INDEX) + "#tls=" + fingerprint);
         return String.join(" ", words);
     }
 }

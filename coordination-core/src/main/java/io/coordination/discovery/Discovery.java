@@ -33,18 +33,18 @@ import org.slf4j.event.Level;
  */
 public final class Discovery {
     /** A human-readable description of the consequence and the remedy if an instance is {@link #unreachable}. */
-    public static final String UNREACHABLE_ADVICE = UnreachableCopies.ADVICE;
+    public static final String UNREACHABLE_ADVICE = UnreachableInstances.ADVICE;
 
     private static final Logger log = SanitizingLogger.named("io.coordination.discovery");
 
     /** The lifetime of an entry, in renewal intervals. */
-    private static final int LIFETIME = 3;
+    private static final int LIFETIME_INTERVALS = 3;
 
     /** The maximum number of registry reads per interval, regardless of how many unknown processes connect. */
-    private static final int MOST_READS = 40;
+    private static final int MAX_READS_PER_INTERVAL = 40;
 
     /** The store uses its own clock, so clock differences between processes do not matter. */
-    private static final Duration ANY_DIFFERENCE = Duration.ofDays(100 * 365);
+    private static final Duration UNLIMITED_CLOCK_DIFFERENCE = Duration.ofDays(100 * 365);
 
     private final ProcessId self;
     private final Registry registry;
@@ -60,16 +60,16 @@ public final class Discovery {
 
     // Accessed only during a store call
     private final Roster roster;
-    private final UnreachableCopies unreachable = new UnreachableCopies();
+    private final UnreachableInstances unreachable = new UnreachableInstances();
     private @Nullable Contacts contacts;
 
     // Guarded by the stepper
     private CompletableFuture<@Nullable Void> nextCall = new CompletableFuture<>();
     private boolean isRunning;
     private boolean isCalling;
-    private boolean wantsToRead;
+    private boolean isReadRequested;
     private long writeAt = Alarm.NEVER;
-    private long mayReadAt;
+    private long earliestReadAt;
 
     /** Creates a discovery that links with every registered process. */
     public Discovery(
@@ -111,7 +111,7 @@ public final class Discovery {
         transport = new StoreTransport(direct, mailbox, this::refused, time, scheduler, workers);
         channel = new PeerChannelBuilder(self, transport, time, scheduler)
                 .cluster(cluster)
-                .maxClockDifference(ANY_DIFFERENCE)
+                .maxClockDifference(UNLIMITED_CLOCK_DIFFERENCE)
                 .discovering(this::readSoon)
                 .build();
         Channel.Subscription unused = channel.watch(change -> {
@@ -187,11 +187,11 @@ public final class Discovery {
     }
 
     private void readSoon() {
-        stepper.act(now -> wantsToRead = true);
+        stepper.act(now -> isReadRequested = true);
     }
 
     private long settle(long now) {
-        long due = isCalling ? Alarm.NEVER : Math.min(writeAt, isRunning && wantsToRead ? mayReadAt : Alarm.NEVER);
+        long due = isCalling ? Alarm.NEVER : Math.min(writeAt, isRunning && isReadRequested ? earliestReadAt : Alarm.NEVER);
         if (due > now) {
             return due;
         }
@@ -211,7 +211,7 @@ public final class Discovery {
         CompletableFuture<@Nullable Void> done = nextCall;
         nextCall = new CompletableFuture<>();
         isCalling = true;
-        wantsToRead = false;
+        isReadRequested = false;
         stepper.afterwards(() -> workers.execute(() -> {
             try {
                 call.run();
@@ -220,7 +220,7 @@ public final class Discovery {
             } finally {
                 stepper.act(now -> {
                     isCalling = false;
-                    mayReadAt = now + roster.interval().toNanos() / MOST_READS;
+                    earliestReadAt = now + roster.interval().toNanos() / MAX_READS_PER_INTERVAL;
                 });
                 done.complete(null);
             }
@@ -228,25 +228,25 @@ public final class Discovery {
     }
 
     private void renew() {
-        if (roster.obstacle() == null) {
-            registry.put(id, self, contacts().ownDetails, roster.interval().multipliedBy(LIFETIME));
+        if (roster.exclusionReason() == null) {
+            registry.put(id, self, contacts().ownDetails, roster.interval().multipliedBy(LIFETIME_INTERVALS));
         }
         read();
         unreachable.update(roster.others(), channel.members(), roster.interval());
     }
 
     private void read() {
-        boolean tookPart = roster.obstacle() == null;
+        boolean wasParticipating = roster.exclusionReason() == null;
         roster.update(registry.list(), contacts().ownDetails);
         channel.discovered(contacts().of(roster.others()));
-        String obstacle = roster.obstacle();
+        String obstacle = roster.exclusionReason();
         if (obstacle == null && problem != null) {
             log.info("This instance can discover the other instances again.");
         }
         problem = obstacle == null
                 ? null
                 : "This instance shares locks, but has no links, and its messages reach no other" + " instance: " + obstacle;
-        if (obstacle != null && tookPart) {
+        if (obstacle != null && wasParticipating) {
             log.error("{}", problem);
             channel.disconnect(obstacle);
             registry.remove(id);

@@ -23,7 +23,7 @@ public record LinkSecurity(
 
     /** Returns the reason why links with instances of release 0.2 are rejected, or null if they are allowed. */
     @Nullable
-    String objectionToLegacy() {
+    String legacyRejectionReason() {
         if (legacyCipher == null) {
             return secret == null
                     ? null

@@ -18,7 +18,7 @@ public final class RegistrationReader {
      * The maximum number of registrations that a registry reads. It prefers those that expire first, because running
      * processes register for a short time.
      */
-    public static final int MAXIMUM_COUNT = 4 * Roster.MOST;
+    public static final int MAXIMUM_COUNT = 4 * Roster.MAX_INSTANCES;
 
     /**
      * The maximum length of a field, in characters. A registry may truncate a longer field, but must keep at least one
@@ -29,7 +29,7 @@ public final class RegistrationReader {
     private static final Logger log = LoggerFactory.getLogger("io.coordination.discovery");
     private static final int LOGGED_ID_LENGTH = 64;
 
-    private final String place;
+    private final String location;
     private volatile boolean hasWarned;
 
     /** A registration as it is stored. A missing field is {@code null}. */
@@ -41,8 +41,8 @@ public final class RegistrationReader {
             @Nullable String until) {}
 
     /** Creates a reader whose warnings name the given location, such as "the table coordination_lock". */
-    public RegistrationReader(String place) {
-        this.place = place;
+    public RegistrationReader(String location) {
+        this.location = location;
     }
 
     /** {@return the readable entries} */
@@ -54,12 +54,12 @@ public final class RegistrationReader {
                 entries.add(entry(stored));
             } catch (IllegalArgumentException unreadable) {
                 String id = stored.id().substring(0, Math.min(stored.id().length(), LOGGED_ID_LENGTH));
-                problem = "The registration \"" + id + "\" in " + place + " cannot be read, and is skipped. "
+                problem = "The registration \"" + id + "\" in " + location + " cannot be read, and is skipped. "
                         + unreadable.getMessage() + " Delete it. Unreadable registrations are not reported again.";
             }
         }
         if (registrations.size() >= MAXIMUM_COUNT) {
-            problem = "There are " + MAXIMUM_COUNT + " registrations or more in " + place
+            problem = "There are " + MAXIMUM_COUNT + " registrations or more in " + location
                     + ", and further ones are skipped. Delete those that belong to no running instance.";
         }
         if (problem != null && !hasWarned) {

@@ -18,20 +18,20 @@ import org.jspecify.annotations.Nullable;
  */
 final class Roster {
     /** Equal to the maximum number of links that a hub accepts. */
-    static final int MOST = 128;
+    static final int MAX_INSTANCES = 128;
 
-    private static final Duration SHORTEST_INTERVAL = Duration.ofSeconds(2);
+    private static final Duration MIN_INTERVAL = Duration.ofSeconds(2);
 
     /** A renewal takes two statements, so all processes together run at most eight statements per second. */
-    private static final Duration INTERVAL_FOR_EACH = Duration.ofMillis(250);
+    private static final Duration INTERVAL_PER_INSTANCE = Duration.ofMillis(250);
 
     private final ProcessId self;
     private final Map<String, Entry> others = new TreeMap<>();
 
     /** For earlier processes with this node id, the expiry time that was first observed, keyed by their details. */
-    private final Map<String, Long> namesakes = new HashMap<>();
+    private final Map<String, Long> expiryOfSameNodeId = new HashMap<>();
 
-    private @Nullable String obstacle;
+    private @Nullable String exclusionReason;
 
     Roster(ProcessId self) {
         this.self = self;
@@ -39,8 +39,8 @@ final class Roster {
 
     void update(List<Entry> entries, String ownDetails) {
         others.clear();
-        obstacle = null;
-        namesakes.keySet().retainAll(entries.stream().map(Entry::details).toList());
+        exclusionReason = null;
+        expiryOfSameNodeId.keySet().retainAll(entries.stream().map(Entry::details).toList());
         boolean isEarlier = true;
         for (Entry entry : entries.stream()
                 .sorted(Comparator.comparingLong(Entry::since).thenComparing(Entry::details))
@@ -50,33 +50,33 @@ final class Roster {
             } else if (!entry.process().nodeId().equals(self.nodeId())) {
                 // The latest process with a node id wins, because an earlier one was probably killed
                 others.put(entry.process().nodeId(), entry);
-                if (isEarlier && others.size() >= MOST) {
-                    obstacle = MOST + " instances are already linked, which is the limit." + " Split them into clusters with coordination.peers.cluster.";
+                if (isEarlier && others.size() >= MAX_INSTANCES) {
+                    exclusionReason = MAX_INSTANCES + " instances are already linked, which is the limit." + " Split them into clusters with coordination.peers.cluster.";
                 }
             } else if (isEarlier && hasRenewed(entry)) {
-                obstacle = LogText.of(entry.process().toString()) + " is running with the same node id. Give each instance its own coordination.node-id," + " or remove the property and restart this instance.";
+                exclusionReason = LogText.of(entry.process().toString()) + " is running with the same node id. Give each instance its own coordination.node-id," + " or remove the property and restart this instance.";
             }
         }
     }
 
     /** Only a renewal proves that a process is alive, because the entry of a killed process remains for a while. */
     private boolean hasRenewed(Entry entry) {
-        return namesakes.computeIfAbsent(entry.details(), details -> entry.until()) != entry.until();
+        return expiryOfSameNodeId.computeIfAbsent(entry.details(), details -> entry.until()) != entry.until();
     }
 
     /** Returns the reason why this process must not link, or null if it may. */
     @Nullable
-    String obstacle() {
-        return obstacle;
+    String exclusionReason() {
+        return exclusionReason;
     }
 
     Collection<Entry> others() {
-        return obstacle == null ? others.values() : List.of();
+        return exclusionReason == null ? others.values() : List.of();
     }
 
     /** Returns the interval between renewals. */
     Duration interval() {
-        Duration ofAll = INTERVAL_FOR_EACH.multipliedBy(Math.min(others.size(), MOST) + 1L);
-        return ofAll.compareTo(SHORTEST_INTERVAL) > 0 ? ofAll : SHORTEST_INTERVAL;
+        Duration scaled = INTERVAL_PER_INSTANCE.multipliedBy(Math.min(others.size(), MAX_INSTANCES) + 1L);
+        return scaled.compareTo(MIN_INTERVAL) > 0 ? scaled : MIN_INTERVAL;
     }
 }

@@ -54,7 +54,7 @@ final class StoreTransport implements Transport {
      * The limit for the packets of all pipes that no listener has consumed yet. Each of 128 instances may have an
      * incomplete group.
      */
-    static final int MAXIMUM_KEPT_BYTES = 4 << 20;
+    static final int MAX_BUFFERED_BYTES = 4 << 20;
 
     /** The maximum number of pipes that other processes have opened and that no link has accepted yet. */
     static final int MAXIMUM_UNACCEPTED = 32;
@@ -68,9 +68,9 @@ final class StoreTransport implements Transport {
     /** The overhead counted for each packet in addition to its bytes. */
     private static final int PACKET_OVERHEAD = 128;
 
-    private static final int LONGEST_PACKET = 8_000;
-    private static final int MOST_PIPES = 4 * Roster.MOST;
-    private static final long POLL = Duration.ofMillis(50).toNanos();
+    private static final int PACKET_LENGTH_LIMIT = 8_000;
+    private static final int MAX_PIPES = 4 * Roster.MAX_INSTANCES;
+    private static final long POLL_INTERVAL = Duration.ofMillis(50).toNanos();
     private static final String MORE = "more";
     private static final String LAST = "last";
     private static final String CLOSE = "close";
@@ -94,15 +94,15 @@ final class StoreTransport implements Transport {
     private final List<Runnable> whenSent = new ArrayList<>();
     private final List<Event> events = new ArrayList<>();
     private boolean isSending;
-    private boolean isTelling;
+    private boolean isDispatching;
     private boolean isClosed;
     private long pollAt;
     private long dialed;
-    private int keptBytes;
+    private int bufferedBytes;
     private int unaccepted;
 
     /** A listener call, and the action that afterwards releases its share of the limits. */
-    private record Event(Runnable tell, Runnable free) {}
+    private record Event(Runnable dispatch, Runnable free) {}
 
     /**
      * Creates the transport.
@@ -138,8 +138,8 @@ final class StoreTransport implements Transport {
         }
     }
 
-    private void open(String name, String other, Pipe.Listener listener) {
-        StorePipe pipe = new StorePipe(name, other, listener);
+    private void open(String name, String remoteAddress, Pipe.Listener listener) {
+        StorePipe pipe = new StorePipe(name, remoteAddress, listener);
         pipes.put(name, pipe);
         events.add(new Event(() -> listener.opened(pipe), () -> {}));
     }
@@ -165,7 +165,7 @@ final class StoreTransport implements Transport {
 
     private void received(String text, Acceptor acceptor) {
         Matcher packet = PACKET.matcher(text);
-        if (text.length() >= LONGEST_PACKET || !packet.matches()) {
+        if (text.length() >= PACKET_LENGTH_LIMIT || !packet.matches()) {
             log.debug("Dropped a message from the store that is not a valid packet");
             return;
         }
@@ -196,7 +196,7 @@ final class StoreTransport implements Transport {
 
     private boolean isFull() {
         return unaccepted >= MAXIMUM_UNACCEPTED
-                || pipes.size() >= MOST_PIPES
+                || pipes.size() >= MAX_PIPES
                 || outgoing.size() >= MAXIMUM_WAITING_PACKETS;
     }
 
@@ -209,11 +209,11 @@ final class StoreTransport implements Transport {
             whenSent.clear();
             stepper.afterwards(() -> workers.execute(() -> send(packets, done)));
         }
-        if (!isTelling && !events.isEmpty()) {
-            isTelling = true;
+        if (!isDispatching && !events.isEmpty()) {
+            isDispatching = true;
             List<Event> due = List.copyOf(events);
             events.clear();
-            stepper.afterwards(() -> workers.execute(() -> tell(due)));
+            stepper.afterwards(() -> workers.execute(() -> dispatch(due)));
         }
         if (pipes.isEmpty() || isClosed) {
             return Alarm.NEVER;
@@ -239,14 +239,14 @@ final class StoreTransport implements Transport {
         }
     }
 
-    private void tell(List<Event> due) {
+    private void dispatch(List<Event> due) {
         // The queue logs a failing call and continues
         EffectQueue calls = new EffectQueue();
-        due.forEach(event -> calls.add(event.tell()));
+        due.forEach(event -> calls.add(event.dispatch()));
         calls.run();
         stepper.act(now -> {
             due.forEach(event -> event.free().run());
-            isTelling = false;
+            isDispatching = false;
         });
     }
 
@@ -258,7 +258,7 @@ final class StoreTransport implements Transport {
         } catch (RuntimeException failure) {
             failed(failure);
         }
-        stepper.act(now -> pollAt = now + POLL);
+        stepper.act(now -> pollAt = now + POLL_INTERVAL);
     }
 
     private void failed(RuntimeException failure) {
@@ -268,7 +268,7 @@ final class StoreTransport implements Transport {
 
     private final class StorePipe implements Pipe {
         private final String name;
-        private final String other;
+        private final String remoteAddress;
         private final Listener listener;
         private List<byte[]> group = new ArrayList<>();
         private int groupBytes;
@@ -277,9 +277,9 @@ final class StoreTransport implements Transport {
         private long sent;
         private long received;
 
-        StorePipe(String name, String other, Listener listener) {
+        StorePipe(String name, String remoteAddress, Listener listener) {
             this.name = name;
-            this.other = other;
+            this.remoteAddress = remoteAddress;
             this.listener = listener;
             this.awaitsAcceptance = !name.startsWith(mailbox.address());
         }
@@ -318,7 +318,7 @@ final class StoreTransport implements Transport {
 
         private void add(String kind, String data) {
             outgoing.add(new Mailbox.Packet(
-                    other, String.join(" ", mailbox.address(), name, Long.toString(sent++), kind, data)));
+                    remoteAddress, String.join(" ", mailbox.address(), name, Long.toString(sent++), kind, data)));
         }
 
         void received(long number, String kind, String data) {
@@ -328,8 +328,8 @@ final class StoreTransport implements Transport {
                 end("the store has lost a packet.");
             } else if (!isRefused) {
                 try {
-                    keep(Base64.getDecoder().decode(data));
-                } catch (IllegalArgumentException noBase64) {
+                    buffer(Base64.getDecoder().decode(data));
+                } catch (IllegalArgumentException invalidBase64) {
                     refuse(Cause.MALFORMED, "a packet is not valid Base64.");
                 }
                 if (kind.equals(LAST) && !isRefused) {
@@ -337,23 +337,23 @@ final class StoreTransport implements Transport {
                     int bytes = groupBytes;
                     group = new ArrayList<>();
                     groupBytes = 0;
-                    events.add(new Event(() -> deliver(parts), () -> keptBytes -= bytes));
+                    events.add(new Event(() -> deliver(parts), () -> bufferedBytes -= bytes));
                 }
             }
         }
 
-        private void keep(byte[] part) {
+        private void buffer(byte[] part) {
             group.add(part);
             groupBytes += part.length + PACKET_OVERHEAD;
-            keptBytes += part.length + PACKET_OVERHEAD;
+            bufferedBytes += part.length + PACKET_OVERHEAD;
             if (groupBytes > FrameBytes.LONGEST) {
                 refuse(Cause.TOO_LARGE, "it sent more than " + FrameBytes.LONGEST + " bytes at once.");
             }
-            while (keptBytes > MAXIMUM_KEPT_BYTES) {
+            while (bufferedBytes > MAX_BUFFERED_BYTES) {
                 Collections.max(pipes.values(), Comparator.comparingInt(pipe -> pipe.groupBytes))
                         .refuse(
                                 Cause.TOO_LARGE,
-                                "more than " + MAXIMUM_KEPT_BYTES + " bytes from the store are waiting to be read.");
+                                "more than " + MAX_BUFFERED_BYTES + " bytes from the store are waiting to be read.");
             }
         }
 
@@ -375,7 +375,7 @@ final class StoreTransport implements Transport {
         }
 
         private void dropGroup() {
-            keptBytes -= groupBytes;
+            bufferedBytes -= groupBytes;
             group = new ArrayList<>();
             groupBytes = 0;
         }
@@ -405,7 +405,7 @@ final class StoreTransport implements Transport {
 
         @Override
         public String remote() {
-            return Contact.STORE + ":" + other;
+            return Contact.STORE + ":" + remoteAddress;
         }
     }
 }

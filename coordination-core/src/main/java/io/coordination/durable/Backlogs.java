@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 /** Serves operator queries from the tables, and provides the stored dead letters to {@link KeptDeadLetters}. */
 final class Backlogs implements DurableListeners, KeptDeadLetters.Stored {
 
-    private static final int MAXIMUM = 1_000;
-    private static final Duration UNTIL_HANDLED = Duration.ofDays(365);
+    private static final int MAX_DEAD_LETTERS = 1_000;
+    private static final Duration CONFIRM_TIMEOUT = Duration.ofDays(365);
 
     private final LocalTopics topics;
     private final DurableStore store;
@@ -93,8 +93,8 @@ final class Backlogs implements DurableListeners, KeptDeadLetters.Stored {
 
     @Override
     public List<StoredDeadLetter> deadLetters(@Nullable String listener, int maximum) {
-        if (maximum < 1 || maximum > MAXIMUM) {
-            throw new IllegalArgumentException("maximum must be between 1 and " + MAXIMUM + ", but was " + maximum + ".");
+        if (maximum < 1 || maximum > MAX_DEAD_LETTERS) {
+            throw new IllegalArgumentException("maximum must be between 1 and " + MAX_DEAD_LETTERS + ", but was " + maximum + ".");
         }
         return find(new Filter(null, listener, null), maximum);
     }
@@ -140,11 +140,11 @@ final class Backlogs implements DurableListeners, KeptDeadLetters.Stored {
 
     @Override
     public boolean retire(String topic, String listener) {
-        TopicProgress seen = progressOf(topic, listener).orElse(null);
-        if (seen == null) {
+        TopicProgress snapshot = progressOf(topic, listener).orElse(null);
+        if (snapshot == null) {
             return false;
         }
-        Retention.requireStopped(seen, listener);
+        Retention.requireStopped(snapshot, listener);
         store.deliveries().clear(new ListenerName(topic, listener), Long.MAX_VALUE);
         return !store.cursors()
                 .change(topic, progress -> Retention.retire(progress, listener))
@@ -157,7 +157,7 @@ final class Backlogs implements DurableListeners, KeptDeadLetters.Stored {
     void remember(String deadLetter, Throwable cause) {
         synchronized (causes) {
             causes.put(deadLetter, cause);
-            if (causes.size() > MAXIMUM) {
+            if (causes.size() > MAX_DEAD_LETTERS) {
                 causes.remove(causes.keySet().iterator().next());
             }
         }
@@ -173,7 +173,7 @@ final class Backlogs implements DurableListeners, KeptDeadLetters.Stored {
 
     @Override
     public List<DeadLetter> letters() {
-        return deadLetters(null, MAXIMUM).stream()
+        return deadLetters(null, MAX_DEAD_LETTERS).stream()
                 .map(each -> new DeadLetter(
                         each.listener(), each.topic(), each.message(), each.payload(), each.attempts(), causeOf(each)))
                 .toList();
@@ -182,7 +182,7 @@ final class Backlogs implements DurableListeners, KeptDeadLetters.Stored {
     @Override
     public @Nullable CompletionStage<MessageId> giveAgain(DeadLetter letter) {
         // A listener that runs on each instance may have failed on several instances
-        Stream<StoredDeadLetter> stored = find(new Filter(null, letter.subscriber(), letter.id()), MAXIMUM).stream()
+        Stream<StoredDeadLetter> stored = find(new Filter(null, letter.subscriber(), letter.id()), MAX_DEAD_LETTERS).stream()
                 .filter(each -> each.topic().equals(letter.topic()))
                 .sorted(Comparator.comparing(each -> !each.node().equals(node)));
         StoredDeadLetter chosen = stored.findFirst().orElse(null);
@@ -191,9 +191,9 @@ final class Backlogs implements DurableListeners, KeptDeadLetters.Stored {
         }
         String key = redeliver(chosen != null ? chosen : storeAgain(letter));
         if (key == null) {
-            throw isGone(letter);
+            throw alreadyGoneError(letter);
         }
-        return topics.confirmations.handled(letter.topic(), key, letter.id(), UNTIL_HANDLED);
+        return topics.confirmations.handled(letter.topic(), key, letter.id(), CONFIRM_TIMEOUT);
     }
 
     /**
@@ -206,7 +206,7 @@ final class Backlogs implements DurableListeners, KeptDeadLetters.Stored {
                 .filter(cursor -> cursor.kind() == Kind.ONCE)
                 .isPresent();
         if (isOnce) {
-            throw isGone(letter);
+            throw alreadyGoneError(letter);
         }
         String identity = topics.context.self() + " " + topics.context.time().nanos() + " " + letter.id();
         StoredDeadLetter stored = new StoredDeadLetter(
@@ -224,7 +224,7 @@ final class Backlogs implements DurableListeners, KeptDeadLetters.Stored {
         return stored;
     }
 
-    private static IllegalStateException isGone(DeadLetter letter) {
+    private static IllegalStateException alreadyGoneError(DeadLetter letter) {
         return new IllegalStateException("The dead letter " + letter.id() + " of \"" + LogText.of(letter.subscriber()) + "\" cannot be redelivered: it has already been redelivered or discarded.");
     }
 

@@ -20,8 +20,8 @@ import java.util.stream.Collectors;
  */
 final class Confirmations {
 
-    private static final Duration PAUSE = Duration.ofMillis(25);
-    private static final int KEYS_IN_A_QUERY = 512;
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(25);
+    private static final int MAX_KEYS_PER_QUERY = 512;
 
     /**
      * A caller that waits for a message.
@@ -51,7 +51,7 @@ final class Confirmations {
      */
     CompletableFuture<MessageId> handled(String topic, String key, MessageId id, Duration timeout) {
         Waiter waiter = new Waiter(topic, key, id, new CompletableFuture<>());
-        Scheduled late = context.scheduler()
+        Scheduled timeoutTask = context.scheduler()
                 .at(
                         context.time().nanos() + timeout.toNanos(),
                         () -> executor.execute(
@@ -59,7 +59,7 @@ final class Confirmations {
         waiters.add(waiter);
         Object unused = waiter.stage().whenComplete((done, failure) -> {
             waiters.remove(waiter);
-            late.cancel();
+            timeoutTask.cancel();
         });
         task.request();
         if (task.isStopped()) {
@@ -69,15 +69,15 @@ final class Confirmations {
     }
 
     private void check() {
-        List<Waiter> all = List.copyOf(waiters);
-        positions.keySet().retainAll(all.stream().map(Waiter::key).collect(Collectors.toSet()));
-        if (all.isEmpty()) {
+        List<Waiter> snapshot = List.copyOf(waiters);
+        positions.keySet().retainAll(snapshot.stream().map(Waiter::key).collect(Collectors.toSet()));
+        if (snapshot.isEmpty()) {
             return;
         }
-        List<String> unknown = all.stream()
+        List<String> unknown = snapshot.stream()
                 .map(Waiter::key)
                 .filter(key -> !positions.containsKey(key))
-                .limit(KEYS_IN_A_QUERY)
+                .limit(MAX_KEYS_PER_QUERY)
                 .toList();
         Map<String, Long> found = context.store().log().positions(unknown);
         // A message that is no longer in the log has been handled
@@ -85,7 +85,7 @@ final class Confirmations {
         positions.values().removeIf(position -> position == 0);
         Map<String, Long> handled = context.store().cursors().look("", List.of()).stream()
                 .collect(Collectors.toMap(TopicProgress::topic, TopicProgress::handledByRunning));
-        List<Waiter> done = all.stream()
+        List<Waiter> done = snapshot.stream()
                 .filter(waiter -> positions.getOrDefault(waiter.key(), Long.MAX_VALUE)
                         <= handled.getOrDefault(waiter.topic(), 0L))
                 .toList();
@@ -94,7 +94,7 @@ final class Confirmations {
             // Use the executor, because code that depends on one stage may wait for another stage
             executor.execute(() -> waiter.stage().complete(waiter.id()));
         }
-        task.requestAfter(PAUSE);
+        task.requestAfter(POLL_INTERVAL);
     }
 
     void close() {

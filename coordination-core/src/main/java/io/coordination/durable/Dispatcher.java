@@ -39,15 +39,15 @@ final class Dispatcher {
      * A key is released after this time, so that slow messages do not hold back others that an idle instance could
      * handle.
      */
-    private static final long TURN = Duration.ofSeconds(1).toNanos();
+    private static final long TIME_SLICE = Duration.ofSeconds(1).toNanos();
 
     /** The instance prefetches as many keys as it has finished within this time. */
     private static final long WINDOW = Duration.ofMillis(100).toNanos();
 
     private static final long RETRY_AFTER = Duration.ofMillis(250).toNanos();
-    private static final int MAXIMUM_IN_ADVANCE = 128;
-    private static final int SMALLEST_PAGE = 8;
-    private static final int LARGEST_PAGE = 256;
+    private static final int MAX_PREFETCH = 128;
+    private static final int MIN_PAGE_SIZE = 8;
+    private static final int MAX_PAGE_SIZE = 256;
 
     /** A call of the listener. */
     record Call(String key, LogEntry entry, int attempt) {}
@@ -64,8 +64,8 @@ final class Dispatcher {
 
     private final String owner;
     private final SubscriberOptions options;
-    private final Deque<Held> waiting = new ArrayDeque<>();
-    private final Map<String, Held> running = new LinkedHashMap<>();
+    private final Deque<ClaimedKey> waiting = new ArrayDeque<>();
+    private final Map<String, ClaimedKey> running = new LinkedHashMap<>();
     private final List<Release> releases = new ArrayList<>();
 
     private @Nullable Poll polling;
@@ -73,12 +73,12 @@ final class Dispatcher {
     private long notBefore = Long.MIN_VALUE;
     private long workAt = Alarm.NEVER;
     private long releaseBy = Alarm.NEVER;
-    private int page = SMALLEST_PAGE;
+    private int page = MIN_PAGE_SIZE;
     private boolean isStopped;
 
     private long windowEnd = Long.MIN_VALUE;
     private int finishedInWindow;
-    private int finishedBefore;
+    private int finishedInPreviousWindow;
 
     Dispatcher(String owner, SubscriberOptions options) {
         this.owner = owner;
@@ -95,14 +95,14 @@ final class Dispatcher {
      */
     @Nullable
     Call nextCall(long now) {
-        for (Iterator<Held> all = waiting.iterator(); all.hasNext(); ) {
-            Held held = all.next();
+        for (Iterator<ClaimedKey> iterator = waiting.iterator(); iterator.hasNext(); ) {
+            ClaimedKey held = iterator.next();
             if (isStopped || now >= held.beginBy) {
-                all.remove();
+                iterator.remove();
                 release(Release.of(held.key), now);
             }
         }
-        Held next = running.size() < options.concurrency() ? waiting.poll() : null;
+        ClaimedKey next = running.size() < options.concurrency() ? waiting.poll() : null;
         if (next == null) {
             return null;
         }
@@ -111,7 +111,7 @@ final class Dispatcher {
     }
 
     void ended(Call call, Outcome outcome, long now) {
-        Held held = Objects.requireNonNull(running.remove(call.key()));
+        ClaimedKey held = Objects.requireNonNull(running.remove(call.key()));
         long position = call.entry().position();
         if (outcome == Outcome.DONE && !held.messages.isEmpty()) {
             held.attempts = 0;
@@ -151,14 +151,14 @@ final class Dispatcher {
                 .filter(each -> each.renewAt <= now)
                 .map(each -> each.key)
                 .toList();
-        int wanted = wanted();
+        int keysToClaim = keysToClaim();
         polling = new Poll(
                 owner,
                 List.copyOf(releases),
                 held,
                 renew,
-                wanted,
-                wanted == 0 ? 0 : Math.min(LARGEST_PAGE, Math.max(page, wanted)));
+                keysToClaim,
+                keysToClaim == 0 ? 0 : Math.min(MAX_PAGE_SIZE, Math.max(page, keysToClaim)));
         polledAt = now;
         releases.clear();
         releaseBy = Alarm.NEVER;
@@ -177,10 +177,10 @@ final class Dispatcher {
                 release(Release.of(claim.key()), now);
             } else {
                 // Measure the lease from the time before its request was sent
-                waiting.add(new Held(claim, Math.min(now + TURN, polledAt + LEASE - MARGIN), polledAt + RENEW_AFTER));
+                waiting.add(new ClaimedKey(claim, Math.min(now + TIME_SLICE, polledAt + LEASE - MARGIN), polledAt + RENEW_AFTER));
             }
         }
-        page = result.wasPageTooShort() ? Math.min(LARGEST_PAGE, poll.page() * 2) : SMALLEST_PAGE;
+        page = result.needsLargerPage() ? Math.min(MAX_PAGE_SIZE, poll.page() * 2) : MIN_PAGE_SIZE;
         if (result.next() != null) {
             workAt = Math.min(workAt, now + result.next().toNanos());
         }
@@ -242,32 +242,32 @@ final class Dispatcher {
         if (polling != null) {
             return Alarm.NEVER;
         }
-        boolean needsWork = wanted() > 0 && waiting.size() <= inAdvance() / 2;
+        boolean needsWork = keysToClaim() > 0 && waiting.size() <= prefetchCount() / 2;
         long at = Math.min(releaseBy, needsWork ? workAt : Alarm.NEVER);
-        for (Held held : running.values()) {
+        for (ClaimedKey held : running.values()) {
             at = Math.min(at, held.renewAt);
         }
         return Math.max(at, notBefore);
     }
 
-    private int wanted() {
-        return isStopped ? 0 : Math.max(0, options.concurrency() + inAdvance() - running.size() - waiting.size());
+    private int keysToClaim() {
+        return isStopped ? 0 : Math.max(0, options.concurrency() + prefetchCount() - running.size() - waiting.size());
     }
 
-    private int inAdvance() {
-        return Math.min(MAXIMUM_IN_ADVANCE, Math.max(finishedInWindow, finishedBefore));
+    private int prefetchCount() {
+        return Math.min(MAX_PREFETCH, Math.max(finishedInWindow, finishedInPreviousWindow));
     }
 
     private void advanceWindow(long now) {
         if (now >= windowEnd) {
-            finishedBefore = now - WINDOW < windowEnd ? finishedInWindow : 0;
+            finishedInPreviousWindow = now - WINDOW < windowEnd ? finishedInWindow : 0;
             finishedInWindow = 0;
             windowEnd = now + WINDOW;
         }
     }
 
     /** A key that this instance has claimed. */
-    private static final class Held {
+    private static final class ClaimedKey {
 
         final String key;
         final Deque<LogEntry> messages;
@@ -278,7 +278,7 @@ final class Dispatcher {
         long renewAt;
         int attempts;
 
-        Held(Claim claim, long beginBy, long renewAt) {
+        ClaimedKey(Claim claim, long beginBy, long renewAt) {
             this.key = claim.key();
             this.messages = new ArrayDeque<>(claim.messages());
             this.attempts = claim.attempts();

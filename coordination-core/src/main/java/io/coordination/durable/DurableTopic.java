@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 final class DurableTopic {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.durable");
-    private static final int PAGE = 512;
+    private static final int PAGE_SIZE = 512;
 
     final String name;
     final List<LogListener> listeners = new CopyOnWriteArrayList<>();
@@ -64,12 +64,12 @@ final class DurableTopic {
     }
 
     private void sequence() {
-        int count = store.log().sequence(name, PAGE);
+        int count = store.log().sequence(name, PAGE_SIZE);
         if (count > 0) {
             wake();
             links.wakeOthers(name);
         }
-        if (count == PAGE) {
+        if (count == PAGE_SIZE) {
             sequencing.request();
         }
     }
@@ -79,14 +79,14 @@ final class DurableTopic {
     }
 
     private void delete() {
-        if (store.log().delete(name, deleteUpTo, PAGE) == PAGE) {
+        if (store.log().delete(name, deleteUpTo, PAGE_SIZE) == PAGE_SIZE) {
             deleting.request();
         }
     }
 
     void register() {
-        List<LogListener> all = List.copyOf(listeners);
-        List<Registration> names = all.stream()
+        List<LogListener> currentListeners = List.copyOf(listeners);
+        List<Registration> names = currentListeners.stream()
                 .map(listener -> new Registration(listener.calls().name.name(), listener instanceof SharedListener))
                 .toList();
         AtomicReference<Cursor> head = new AtomicReference<>();
@@ -96,8 +96,8 @@ final class DurableTopic {
                     return Retention.register(progress, node, names);
                 })
                 .put();
-        for (int i = 0; i < all.size(); i++) {
-            all.get(i).registered(put.get(2 * i + 1), put.get(2 * i), Objects.requireNonNull(head.get()));
+        for (int i = 0; i < currentListeners.size(); i++) {
+            currentListeners.get(i).registered(put.get(2 * i + 1), put.get(2 * i), Objects.requireNonNull(head.get()));
         }
         isRegistered = true;
         committed();
@@ -107,9 +107,9 @@ final class DurableTopic {
      * Registers the listeners if they are missing, wakes the listeners that have work, and deletes handled messages.
      *
      * @param progress the topic's progress, or null if the topic is not in the database
-     * @param patience the time in microseconds after which an unresponsive instance is removed
+     * @param instanceTimeout the time in microseconds after which an unresponsive instance is removed
      */
-    void check(@Nullable TopicProgress progress, long patience) {
+    void check(@Nullable TopicProgress progress, long instanceTimeout) {
         if (progress == null
                 || !isRegistered
                 || listeners.stream()
@@ -123,24 +123,24 @@ final class DurableTopic {
             committed();
         }
         listeners.forEach(listener -> listener.check(progress));
-        deleteUpTo = Math.max(progress.start(), tidy(progress, patience));
+        deleteUpTo = Math.max(progress.start(), advanceStart(progress, instanceTimeout));
         if (progress.first() <= deleteUpTo) {
             deleting.request();
         }
     }
 
     /** Returns the new start of the log, or 0 if it has not moved. */
-    private long tidy(TopicProgress seen, long patience) {
-        boolean isUnclaimed = seen.listeners().isEmpty() && seen.head() > seen.start();
+    private long advanceStart(TopicProgress snapshot, long instanceTimeout) {
+        boolean isUnclaimed = snapshot.listeners().isEmpty() && snapshot.head() > snapshot.start();
         // An instance of release 0.2 may have listeners, which must not receive these messages again after it is
         // updated
         boolean isOnlyBroadcast = isUnclaimed && links.hasInstanceOfEarlierRelease();
-        long expired = isOnlyBroadcast ? seen.head() : isUnclaimed ? lastExpired(seen) : 0;
-        if (Retention.tidy(seen, patience, expired).equals(Changes.NONE)) {
+        long expired = isOnlyBroadcast ? snapshot.head() : isUnclaimed ? lastExpired(snapshot) : 0;
+        if (Retention.cleanUp(snapshot, instanceTimeout, expired).equals(Changes.NONE)) {
             return 0;
         }
         long start =
-                store.cursors().change(name, progress -> Retention.tidy(progress, patience, expired)).put().stream()
+                store.cursors().change(name, progress -> Retention.cleanUp(progress, instanceTimeout, expired)).put().stream()
                         .mapToLong(Cursor::position)
                         .max()
                         .orElse(0);

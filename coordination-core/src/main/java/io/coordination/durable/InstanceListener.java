@@ -25,14 +25,14 @@ import org.slf4j.LoggerFactory;
 final class InstanceListener<T> implements LogListener {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.causal");
-    private static final int PAGE = 128;
-    private static final int SENDERS_IN_CLOCK = 512;
+    private static final int PAGE_SIZE = 128;
+    private static final int MAX_CLOCK_SENDERS = 512;
 
     /**
      * After a kill, an instance repeats the messages handled within this interval, and the message that was in
      * progress.
      */
-    private static final long RECORD_EVERY = Duration.ofMillis(100).toNanos();
+    private static final long RECORD_INTERVAL = Duration.ofMillis(100).toNanos();
 
     private final ListenerCalls<T> calls;
     private final DurableContext context;
@@ -78,14 +78,14 @@ final class InstanceListener<T> implements LogListener {
     }
 
     @Override
-    public void registered(Cursor own, Cursor ofListener, Cursor ofHead) {
+    public void registered(Cursor instanceCursor, Cursor listenerCursor, Cursor headCursor) {
         if (start == null) {
-            position = own.position();
+            position = instanceCursor.position();
             // The timestamp distinguishes this log from the logs of other applications, and from a log whose tables
             // were dropped
             ProcessId sender =
-                    new ProcessId("topic-" + Integer.toHexString(own.topic().hashCode()), ofHead.seenAt());
-            start = new Start(sender, own.position(), ofListener.position());
+                    new ProcessId("topic-" + Integer.toHexString(instanceCursor.topic().hashCode()), headCursor.seenAt());
+            start = new Start(sender, instanceCursor.position(), listenerCursor.position());
         }
         wake();
     }
@@ -104,52 +104,52 @@ final class InstanceListener<T> implements LogListener {
     }
 
     private void handleAll() {
-        Start known = start;
-        if (known == null) {
+        Start currentStart = start;
+        if (currentStart == null) {
             return;
         }
-        recorded = Math.max(recorded, known.position());
+        recorded = Math.max(recorded, currentStart.position());
         try {
             boolean hasMore = true;
             while (hasMore && !isWaiting()) {
-                hasMore = handlePage(known);
+                hasMore = handlePage(currentStart);
             }
         } finally {
-            record(known);
+            record(currentStart);
         }
     }
 
     private boolean isWaiting() {
         long now = context.time().nanos();
-        long left = Math.max(retryAt, now) - now;
-        if (left > 0) {
-            task.requestAfter(Duration.ofNanos(left));
+        long remaining = Math.max(retryAt, now) - now;
+        if (remaining > 0) {
+            task.requestAfter(Duration.ofNanos(remaining));
         }
-        return left > 0 || task.isStopped();
+        return remaining > 0 || task.isStopped();
     }
 
     /** Returns whether there may be more to do. */
-    private boolean handlePage(Start known) {
-        List<LogEntry> page = context.store().log().read(calls.name.topic(), position, failures > 0 ? 1 : PAGE);
-        boolean hasMore = page.size() == PAGE || (failures > 0 && !page.isEmpty());
+    private boolean handlePage(Start currentStart) {
+        List<LogEntry> page = context.store().log().read(calls.name.topic(), position, failures > 0 ? 1 : PAGE_SIZE);
+        boolean hasMore = page.size() == PAGE_SIZE || (failures > 0 && !page.isEmpty());
         for (LogEntry entry : page) {
             if (entry.position() > position + 1) {
-                skipTo(entry.position() - 1, known);
+                skipTo(entry.position() - 1, currentStart);
             }
-            if (task.isStopped() || (isFor(entry) && !handle(entry, known))) {
+            if (task.isStopped() || (isFor(entry) && !handle(entry, currentStart))) {
                 return true;
             }
             position = entry.position();
             failures = 0;
-            if (context.time().nanos() - recordedAt >= RECORD_EVERY) {
-                record(known);
+            if (context.time().nanos() - recordedAt >= RECORD_INTERVAL) {
+                record(currentStart);
             }
         }
         return hasMore;
     }
 
-    private void skipTo(long last, Start known) {
-        MessagesSkipped skipped = new MessagesSkipped(known.sender(), position + 1, last, true);
+    private void skipTo(long last, Start currentStart) {
+        MessagesSkipped skipped = new MessagesSkipped(currentStart.sender(), position + 1, last, true);
         log.warn(
                 "{} skips {} messages of topic {}. This instance was unresponsive for longer than" + " coordination.messages.patience, and other instances have handled them.",
                 calls.name.name(),
@@ -167,7 +167,7 @@ final class InstanceListener<T> implements LogListener {
     }
 
     /** Returns whether the message is handled or stored as a dead letter. */
-    private boolean handle(LogEntry entry, Start known) {
+    private boolean handle(LogEntry entry, Start currentStart) {
         int attempt = failures + 1;
         VectorClock next = clockOf(entry.id());
         ReceivedMessage<T> message;
@@ -179,7 +179,7 @@ final class InstanceListener<T> implements LogListener {
         long begin = context.time().nanos();
         isHandling = true;
         try {
-            call(message, entry, known);
+            call(message, entry, currentStart);
         } catch (Throwable failure) {
             // If the dead letter cannot be stored, the last attempt is repeated after the backoff
             retryAt = context.time().nanos()
@@ -194,17 +194,17 @@ final class InstanceListener<T> implements LogListener {
         }
         clock = next;
         calls.handled(entry, begin);
-        calls.forgetDeadLetterOf(entry);
+        calls.deleteRedeliveredDeadLetter(entry);
         return true;
     }
 
     private VectorClock clockOf(MessageId id) {
         String sender = id.sender().toString();
-        boolean isFull = clock.get(sender) == 0 && clock.entries().size() >= SENDERS_IN_CLOCK;
+        boolean isFull = clock.get(sender) == 0 && clock.entries().size() >= MAX_CLOCK_SENDERS;
         return (isFull ? VectorClock.empty() : clock).with(sender, Math.max(clock.get(sender), id.number()));
     }
 
-    private void call(ReceivedMessage<T> message, LogEntry entry, Start known) throws Exception {
+    private void call(ReceivedMessage<T> message, LogEntry entry, Start currentStart) throws Exception {
         Inbox inbox = calls.subscriber.options().inbox();
         if (inbox == null) {
             calls.call(message);
@@ -212,26 +212,26 @@ final class InstanceListener<T> implements LogListener {
         }
         // This instance may have recorded a message from release 0.2 under the message's own id
         boolean hasOwnId = entry.redelivery() == null && Envelope.isDurable(entry.id());
-        MessageId id = hasOwnId ? entry.id() : new MessageId(known.sender(), entry.position());
+        MessageId id = hasOwnId ? entry.id() : new MessageId(currentStart.sender(), entry.position());
         if (!inbox.handleOnce(calls.name.name(), id, () -> calls.call(message))) {
             context.observers().tell(observer -> observer.dropped(DropReason.DUPLICATE));
         }
     }
 
     private boolean giveUp(LogEntry entry, int attempts, Throwable cause) {
-        boolean isStored = calls.giveUp(entry, attempts, cause, letter -> {
+        boolean isStored = calls.moveToDeadLetters(entry, attempts, cause, letter -> {
             context.store().deadLetters().put(letter);
             return true;
         });
         retryAt = Long.MIN_VALUE;
-        calls.forgetDeadLetterOf(entry);
+        calls.deleteRedeliveredDeadLetter(entry);
         return isStored;
     }
 
-    private void record(Start known) {
+    private void record(Start currentStart) {
         long reached = position;
         if (reached > recorded) {
-            if (recorded < known.deliveriesUpTo()) {
+            if (recorded < currentStart.deliveriesUpTo()) {
                 context.store().deliveries().clear(calls.name, reached);
             }
             context.store().cursors().advance(calls.name, context.self().nodeId(), reached);

@@ -22,9 +22,9 @@ import java.util.UUID;
 final class Intake implements MessageHandler<Envelope> {
 
     private static final String PREFIX = "coordination-log-";
-    private static final int KNOWN_WRITERS = 4_096;
+    private static final int MAX_KNOWN_WRITERS = 4_096;
 
-    private static final SubscriberOptions UNTIL_STORED = SubscriberOptions.defaults()
+    private static final SubscriberOptions RETRY_UNTIL_STORED = SubscriberOptions.defaults()
             .withAttempts(Integer.MAX_VALUE)
             .withBackoff(Duration.ofMillis(250), Duration.ofSeconds(5));
 
@@ -41,10 +41,10 @@ final class Intake implements MessageHandler<Envelope> {
         String name = PREFIX + UUID.nameUUIDFromBytes(topic.getBytes(StandardCharsets.UTF_8));
         return Subscriber.of(topic, Envelope.class, new Intake(topics))
                 .withName(name)
-                .withOptions(UNTIL_STORED);
+                .withOptions(RETRY_UNTIL_STORED);
     }
 
-    static boolean is(SubscriberProgress subscriber) {
+    static boolean isIntake(SubscriberProgress subscriber) {
         return subscriber.name().startsWith(PREFIX);
     }
 
@@ -60,7 +60,7 @@ final class Intake implements MessageHandler<Envelope> {
         if (topics.context.store().log().accept(message.topic(), sender, id, envelope.payload())) {
             topics.committed(message.topic());
         } else {
-            if (writers.size() == KNOWN_WRITERS) {
+            if (writers.size() == MAX_KNOWN_WRITERS) {
                 writers.clear();
             }
             writers.add(sender);

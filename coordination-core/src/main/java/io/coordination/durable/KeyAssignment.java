@@ -1,6 +1,6 @@
 package io.coordination.durable;
 
-import io.coordination.durable.KeyTransaction.Found;
+import io.coordination.durable.KeyTransaction.Snapshot;
 import io.coordination.durable.KeyTransaction.KeyRow;
 import io.coordination.durable.KeyTransaction.Stored;
 import io.coordination.durable.Poll.Claim;
@@ -28,12 +28,12 @@ final class KeyAssignment {
     private static final long LEASE = micros(Poll.LEASE);
 
     /** A poll returns about this many stored messages, but at least one per key. */
-    private static final int MESSAGES = 256;
+    private static final int MAX_MESSAGES_PER_POLL = 256;
 
-    private static final int MESSAGES_OF_ONE_KEY = 32;
+    private static final int MAX_MESSAGES_PER_KEY = 32;
 
     private final Poll poll;
-    private final Found found;
+    private final Snapshot snapshot;
     private final long now;
 
     /** All known rows, with the changes applied. */
@@ -42,19 +42,19 @@ final class KeyAssignment {
     private final Map<String, KeyRow> changed = new LinkedHashMap<>();
     private final Set<String> deleted = new LinkedHashSet<>();
 
-    private KeyAssignment(Poll poll, Found found) {
+    private KeyAssignment(Poll poll, Snapshot snapshot) {
         this.poll = poll;
-        this.found = found;
-        this.now = found.now();
-        found.earliest().forEach(row -> rows.put(row.key(), row));
-        found.named().forEach(row -> rows.put(row.key(), row));
+        this.snapshot = snapshot;
+        this.now = snapshot.now();
+        snapshot.earliest().forEach(row -> rows.put(row.key(), row));
+        snapshot.named().forEach(row -> rows.put(row.key(), row));
     }
 
     /** @param keyOf returns the stored key of a message, or null if the message is not for this listener */
-    static Poll.Result answer(Poll poll, KeyTransaction transaction, Function<LogEntry, @Nullable String> keyOf) {
-        List<String> named = Stream.concat(poll.releases().stream().map(Release::key), poll.renew().stream())
+    static Poll.Result execute(Poll poll, KeyTransaction transaction, Function<LogEntry, @Nullable String> keyOf) {
+        List<String> requestedKeys = Stream.concat(poll.releases().stream().map(Release::key), poll.renew().stream())
                 .toList();
-        return new KeyAssignment(poll, transaction.begin(named, poll.wanted() + 1, poll.page()))
+        return new KeyAssignment(poll, transaction.begin(requestedKeys, poll.maxKeys() + 1, poll.page()))
                 .assign(transaction, keyOf);
     }
 
@@ -62,7 +62,7 @@ final class KeyAssignment {
         poll.releases().forEach(this::release);
         poll.renew().forEach(this::renew);
         List<KeyRow> due = due();
-        List<LogEntry> page = due.size() < poll.wanted() ? found.messages() : List.of();
+        List<LogEntry> page = due.size() < poll.maxKeys() ? snapshot.messages() : List.of();
         Map<Long, String> deliveries = new LinkedHashMap<>();
         Map<String, List<LogEntry>> byKey = new LinkedHashMap<>();
         for (LogEntry entry : page) {
@@ -72,11 +72,11 @@ final class KeyAssignment {
                 byKey.computeIfAbsent(key, unused -> new ArrayList<>()).add(entry);
             }
         }
-        boolean areAllRowsKnown = found.earliest().size() <= poll.wanted();
+        boolean areAllRowsKnown = snapshot.earliest().size() <= poll.maxKeys();
         Stored stored = transaction.read(
                 areAllRowsKnown ? List.of() : List.copyOf(byKey.keySet()),
                 due.stream().map(KeyRow::key).toList(),
-                Math.max(1, Math.min(MESSAGES_OF_ONE_KEY, MESSAGES / Math.max(1, due.size()))));
+                Math.max(1, Math.min(MAX_MESSAGES_PER_KEY, MAX_MESSAGES_PER_POLL / Math.max(1, due.size()))));
         List<Claim> claims = new ArrayList<>();
         due.forEach(row -> claim(row, stored.deliveries().getOrDefault(row.key(), List.of()), claims));
         // If a key already has a row, its new messages queue behind the earlier ones
@@ -86,13 +86,13 @@ final class KeyAssignment {
         long cursor = page.isEmpty() ? 0 : page.get(page.size() - 1).position();
         transaction.write(cursor, deliveries, List.copyOf(changed.values()), List.copyOf(deleted));
         boolean isPageFull = !page.isEmpty() && page.size() == poll.page();
-        boolean hasMore = isPageFull || page.size() < found.messages().size() || poll.page() == 0;
+        boolean hasMore = isPageFull || page.size() < snapshot.messages().size() || poll.page() == 0;
         return new Poll.Result(
-                claims, hasMore ? Duration.ZERO : untilNext(), isPageFull && claims.size() < poll.wanted());
+                claims, hasMore ? Duration.ZERO : untilNext(), isPageFull && claims.size() < poll.maxKeys());
     }
 
     private void release(Release release) {
-        KeyRow row = own(release.key());
+        KeyRow row = ownedRow(release.key());
         if (row == null) {
             return;
         }
@@ -105,14 +105,14 @@ final class KeyAssignment {
     }
 
     private void renew(String key) {
-        KeyRow row = own(key);
+        KeyRow row = ownedRow(key);
         if (row != null) {
             put(row.with(poll.owner(), now + LEASE));
         }
     }
 
     /** Returns the row if this instance owns the key, or null if another instance has taken it over. */
-    private @Nullable KeyRow own(String key) {
+    private @Nullable KeyRow ownedRow(String key) {
         KeyRow row = rows.get(key);
         return row != null && row.owner().equals(poll.owner()) ? row : null;
     }
@@ -130,7 +130,7 @@ final class KeyAssignment {
                 deleted.add(row.key());
             }
         }
-        return due.stream().filter(row -> row.first() != 0).limit(poll.wanted()).toList();
+        return due.stream().filter(row -> row.first() != 0).limit(poll.maxKeys()).toList();
     }
 
     private void addKeys(Map<String, List<LogEntry>> byKey, List<Claim> claims) {
@@ -141,7 +141,7 @@ final class KeyAssignment {
                     each.getKey(), "", ++dueAt, 0, 0, each.getValue().get(0).position());
             deleted.remove(row.key());
             put(row);
-            if (claims.size() < poll.wanted() && !poll.held().contains(row.key())) {
+            if (claims.size() < poll.maxKeys() && !poll.held().contains(row.key())) {
                 claim(row, each.getValue(), claims);
             }
         }
@@ -160,8 +160,8 @@ final class KeyAssignment {
 
     private @Nullable Duration untilNext() {
         // Unread rows are due no earlier than the last row that was read
-        List<KeyRow> earliest = found.earliest();
-        Stream<KeyRow> unread = earliest.size() > poll.wanted() && !deleted.isEmpty()
+        List<KeyRow> earliest = snapshot.earliest();
+        Stream<KeyRow> unread = earliest.size() > poll.maxKeys() && !deleted.isEmpty()
                 ? Stream.of(earliest.get(earliest.size() - 1))
                 : Stream.empty();
         return Stream.concat(rows.values().stream().filter(row -> !poll.held().contains(row.key())), unread)

@@ -18,17 +18,17 @@ public interface KeyTransaction {
      * @param messages the number of messages to read after the listener's cursor
      * @throws IllegalStateException if the listener is not registered
      */
-    Found begin(List<String> keys, int earliest, int messages);
+    Snapshot begin(List<String> keys, int earliest, int messages);
 
-    record Found(long now, List<KeyRow> named, List<KeyRow> earliest, List<LogEntry> messages) {}
+    record Snapshot(long now, List<KeyRow> named, List<KeyRow> earliest, List<LogEntry> messages) {}
 
     /**
      * Reads which keys exist, and the deliveries of the claimed keys.
      *
-     * @param asked the keys to check for rows
+     * @param candidateKeys the keys to check for rows
      * @param claimed the keys whose first deliveries are read
      */
-    Stored read(List<String> asked, List<String> claimed, int deliveriesOfEach);
+    Stored read(List<String> candidateKeys, List<String> claimed, int deliveriesPerKey);
 
     /** @param deliveries the deliveries by key, each list ordered by position */
     record Stored(Set<String> existing, Map<String, List<LogEntry>> deliveries) {}

@@ -28,30 +28,30 @@ import org.slf4j.Logger;
 final class ListenerCalls<T> {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.causal");
-    private static final int LONGEST_ERROR = 2_000;
+    private static final int MAX_ERROR_LENGTH = 2_000;
 
     final Subscriber<T> subscriber;
     final ListenerName name;
     final DurableContext context;
 
     private final Predicate<Body> otherKinds;
-    private final BiConsumer<String, Throwable> causes;
+    private final BiConsumer<String, Throwable> causeRecorder;
     private final Set<RunningBody> running = ConcurrentHashMap.newKeySet();
 
     /**
-     * @param ofTopic the payload types of all subscribers of the topic
-     * @param causes receives the id and the exception of each new dead letter
+     * @param topicTypes the payload types of all subscribers of the topic
+     * @param causeRecorder receives the id and the exception of each new dead letter
      */
     ListenerCalls(
             Subscriber<T> subscriber,
-            List<Type> ofTopic,
+            List<Type> topicTypes,
             DurableContext context,
-            BiConsumer<String, Throwable> causes) {
+            BiConsumer<String, Throwable> causeRecorder) {
         this.subscriber = subscriber;
         this.name = new ListenerName(subscriber.topic(), subscriber.name());
         this.context = context;
-        this.causes = causes;
-        this.otherKinds = context.codec().otherKinds(subscriber.type(), ofTopic);
+        this.causeRecorder = causeRecorder;
+        this.otherKinds = context.codec().otherKinds(subscriber.type(), topicTypes);
     }
 
     /**
@@ -63,7 +63,7 @@ final class ListenerCalls<T> {
         }
         try {
             return !otherKinds.test(entry.payload());
-        } catch (RuntimeException unreadable) {
+        } catch (RuntimeException failure) {
             // Deserialization will fail too, and turn the message into a dead letter
             return true;
         }
@@ -111,22 +111,22 @@ final class ListenerCalls<T> {
         return running.stream().anyMatch(RunningBody::isExiting);
     }
 
-    void handled(LogEntry entry, long begin) {
-        Duration took = since(begin);
-        log.debug("{} handled {} in {}", name.name(), entry.id(), took);
-        context.observers().tell(observer -> observer.handled(name.name(), entry.id(), took));
+    void handled(LogEntry entry, long startNanos) {
+        Duration duration = since(startNanos);
+        log.debug("{} handled {} in {}", name.name(), entry.id(), duration);
+        context.observers().tell(observer -> observer.handled(name.name(), entry.id(), duration));
     }
 
     /** Reports a failed attempt, and returns whether any attempts remain. */
-    boolean failed(LogEntry entry, int attempt, long begin, Throwable cause) {
-        Duration took = since(begin);
-        log.warn("{} failed to handle {} (attempt {}, after {})", name.name(), entry.id(), attempt, took, cause);
-        context.observers().tell(observer -> observer.failed(name.name(), entry.id(), attempt, took, cause));
+    boolean failed(LogEntry entry, int attempt, long startNanos, Throwable cause) {
+        Duration duration = since(startNanos);
+        log.warn("{} failed to handle {} (attempt {}, after {})", name.name(), entry.id(), attempt, duration, cause);
+        context.observers().tell(observer -> observer.failed(name.name(), entry.id(), attempt, duration, cause));
         return attempt < subscriber.options().attempts();
     }
 
-    private Duration since(long begin) {
-        return Duration.ofNanos(context.time().nanos() - begin);
+    private Duration since(long startNanos) {
+        return Duration.ofNanos(context.time().nanos() - startNanos);
     }
 
     /**
@@ -135,7 +135,7 @@ final class ListenerCalls<T> {
      * @param store stores the dead letter and returns whether it did so
      * @return the result of {@code store}
      */
-    boolean giveUp(LogEntry entry, int attempts, Throwable cause, Predicate<StoredDeadLetter> store) {
+    boolean moveToDeadLetters(LogEntry entry, int attempts, Throwable cause, Predicate<StoredDeadLetter> store) {
         String node = context.self().nodeId();
         // The id is the same for every attempt by this instance, so that a repeated write stores only one dead letter
         String identity = String.join(
@@ -151,9 +151,9 @@ final class ListenerCalls<T> {
                 entry.id(),
                 entry.payload(),
                 attempts,
-                error.substring(0, Math.min(error.length(), LONGEST_ERROR)),
+                error.substring(0, Math.min(error.length(), MAX_ERROR_LENGTH)),
                 Instant.EPOCH.plus(context.time().micros(), ChronoUnit.MICROS));
-        causes.accept(id, cause);
+        causeRecorder.accept(id, cause);
         if (!store.test(stored)) {
             return false;
         }
@@ -181,7 +181,7 @@ final class ListenerCalls<T> {
     }
 
     /** If the finished message was a redelivery, deletes its dead letter. */
-    void forgetDeadLetterOf(LogEntry entry) {
+    void deleteRedeliveredDeadLetter(LogEntry entry) {
         if (entry.redelivery() != null) {
             boolean unused =
                     context.store().deadLetters().delete(entry.redelivery().deadLetter());

@@ -27,9 +27,9 @@ final class LocalTopics {
     private static final Logger log = SanitizingLogger.named("io.coordination.durable");
 
     /** The heartbeat interval. Each heartbeat also finds work whose wake-up was lost. */
-    private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(1);
 
-    private static final long ANNOUNCE_EVERY = Duration.ofHours(1).toNanos();
+    private static final long ANNOUNCE_INTERVAL = Duration.ofHours(1).toNanos();
 
     final DurableContext context;
     final LogLinks links;
@@ -37,7 +37,7 @@ final class LocalTopics {
     final Executor executor = Workers.onDemand("coordination-durable");
     final Map<String, DurableTopic> byName = new TreeMap<>();
 
-    private final SerialTask looking;
+    private final SerialTask heartbeatTask;
 
     /** Null until the database has responded. */
     private volatile @Nullable Boolean hasTables;
@@ -46,21 +46,21 @@ final class LocalTopics {
 
     private final AtomicBoolean isPaused = new AtomicBoolean();
 
-    private volatile long announceAt = Long.MIN_VALUE;
+    private volatile long nextAnnounceAt = Long.MIN_VALUE;
 
-    /** The time since which this instance's heartbeats have been succeeding. Accessed only by {@link #look}. */
-    private long steadySince;
+    /** The time since which this instance's heartbeats have been succeeding. Accessed only by {@link #heartbeat}. */
+    private long healthySince;
 
-    private long lookedAt;
+    private long lastHeartbeatAt;
 
     LocalTopics(Set<String> topics, DurableContext context, @Nullable Channel channel) {
         this.context = context;
         this.links = new LogLinks(channel);
         this.confirmations = new Confirmations(context, executor);
-        this.looking = new SerialTask(
-                "The heartbeat of durable topics", this::look, executor, context.time(), context.scheduler());
-        this.steadySince = context.time().nanos();
-        this.lookedAt = steadySince;
+        this.heartbeatTask = new SerialTask(
+                "The heartbeat of durable topics", this::heartbeat, executor, context.time(), context.scheduler());
+        this.healthySince = context.time().nanos();
+        this.lastHeartbeatAt = healthySince;
         topics.forEach(topic -> byName.put(topic, new DurableTopic(topic, context, links, executor)));
         if (mayHaveTables()) {
             links.receive(topic -> Optional.ofNullable(byName.get(topic)).ifPresent(DurableTopic::wake));
@@ -83,8 +83,8 @@ final class LocalTopics {
     private boolean mayHaveTables() {
         try {
             return hasTables();
-        } catch (RuntimeException silent) {
-            log.debug("Cannot determine yet whether the database has the tables of durable topics", silent);
+        } catch (RuntimeException failure) {
+            log.debug("Cannot determine yet whether the database has the tables of durable topics", failure);
             return true;
         }
     }
@@ -116,9 +116,9 @@ final class LocalTopics {
 
     void announce() {
         long now = context.time().nanos();
-        if (now >= announceAt && hasTables()) {
+        if (now >= nextAnnounceAt && hasTables()) {
             context.store().log().announce(context.self());
-            announceAt = now + ANNOUNCE_EVERY;
+            nextAnnounceAt = now + ANNOUNCE_INTERVAL;
         }
     }
 
@@ -128,13 +128,13 @@ final class LocalTopics {
             if (isKnownToHaveTables()) {
                 byName.values().forEach(DurableTopic::register);
             }
-        } catch (RuntimeException silent) {
-            log.warn("The listeners of durable topics will start as soon as the database is available: {}", silent.toString());
+        } catch (RuntimeException failure) {
+            log.warn("The listeners of durable topics will start as soon as the database is available: {}", failure.toString());
         }
-        looking.request();
+        heartbeatTask.request();
     }
 
-    private void look() {
+    private void heartbeat() {
         if (!hasTables()) {
             all().filter(SharedListener.class::isInstance)
                     .forEach(listener -> log.error(
@@ -143,7 +143,7 @@ final class LocalTopics {
                             tableProblem));
             return;
         }
-        looking.requestAfter(PAUSE);
+        heartbeatTask.requestAfter(HEARTBEAT_INTERVAL);
         Map<String, TopicProgress> progress = new HashMap<>();
         context.store()
                 .cursors()
@@ -151,8 +151,8 @@ final class LocalTopics {
                         context.self().nodeId(),
                         all().map(listener -> listener.calls().name).toList())
                 .forEach(each -> progress.put(each.topic(), each));
-        long patience = patience();
-        byName.values().forEach(topic -> topic.check(progress.get(topic.name), patience));
+        long evictionTimeout = evictionTimeout();
+        byName.values().forEach(topic -> topic.check(progress.get(topic.name), evictionTimeout));
         announce();
     }
 
@@ -160,11 +160,11 @@ final class LocalTopics {
      * After a database outage, all instances appear to have missed their heartbeats, so none is evicted until it has
      * had time to reconnect.
      */
-    private long patience() {
+    private long evictionTimeout() {
         long now = context.time().nanos();
-        steadySince = TimeUnit.NANOSECONDS.toMicros(now - lookedAt) > TopicProgress.SILENCE ? now : steadySince;
-        lookedAt = now;
-        return now - steadySince < context.patience().toNanos()
+        healthySince = TimeUnit.NANOSECONDS.toMicros(now - lastHeartbeatAt) > TopicProgress.HEARTBEAT_TIMEOUT ? now : healthySince;
+        lastHeartbeatAt = now;
+        return now - healthySince < context.patience().toNanos()
                 ? Long.MAX_VALUE
                 : TimeUnit.MICROSECONDS.convert(context.patience());
     }
@@ -188,22 +188,22 @@ final class LocalTopics {
     void resume() {
         if (isPaused.getAndSet(false)) {
             byName.values().forEach(DurableTopic::resume);
-            looking.resume();
+            heartbeatTask.resume();
             start();
         }
     }
 
     private CompletableFuture<@Nullable Void> leaveAfter(CompletableFuture<?> listeners) {
         byName.values().forEach(DurableTopic::stop);
-        return CompletableFuture.allOf(listeners, looking.stop())
+        return CompletableFuture.allOf(listeners, heartbeatTask.stop())
                 .thenRunAsync(() -> byName.values().forEach(this::leave), executor);
     }
 
     private void leave(DurableTopic topic) {
         try {
             topic.leave();
-        } catch (RuntimeException silent) {
-            log.debug("Failed to record the departure of this instance; other instances will evict it after a" + " timeout", silent);
+        } catch (RuntimeException failure) {
+            log.debug("Failed to record the departure of this instance; other instances will evict it after a" + " timeout", failure);
         }
     }
 }

@@ -10,7 +10,7 @@ sealed interface LogListener permits InstanceListener, SharedListener {
     ListenerCalls<?> calls();
 
     /** Called when the listener has been registered, and again if other instances had evicted this instance. */
-    void registered(Cursor own, Cursor ofListener, Cursor head);
+    void registered(Cursor instanceCursor, Cursor listenerCursor, Cursor head);
 
     /** Called when the log has new messages. */
     void wake();

@@ -34,8 +34,8 @@ import org.slf4j.LoggerFactory;
 final class LogSynchronizer implements CrossInstanceSynchronizer {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.durable");
-    private static final Duration FOR_HANDLERS = Duration.ofSeconds(5);
-    private static final Duration FOR_DATABASE = Duration.ofSeconds(1);
+    private static final Duration HANDLER_SHUTDOWN_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration DATABASE_SHUTDOWN_TIMEOUT = Duration.ofSeconds(1);
 
     private final CrossInstanceSynchronizer broadcast;
     private final LocalTopics topics;
@@ -100,11 +100,11 @@ final class LogSynchronizer implements CrossInstanceSynchronizer {
     private void unsubscribe(Subscriber<?> subscriber) {
         subscribers.remove(subscriber.name(), subscriber);
         for (DurableTopic topic : topics.byName.values()) {
-            List<LogListener> ended = topic.listeners.stream()
+            List<LogListener> removed = topic.listeners.stream()
                     .filter(listener -> listener.calls().subscriber.equals(subscriber))
                     .toList();
-            topic.listeners.removeAll(ended);
-            ended.forEach(listener -> {
+            topic.listeners.removeAll(removed);
+            removed.forEach(listener -> {
                 Object unused = listener.stop();
             });
         }
@@ -147,7 +147,7 @@ final class LogSynchronizer implements CrossInstanceSynchronizer {
     public MessagesStatus status() {
         MessagesStatus status = broadcast.status();
         Map<String, SubscriberProgress> all = new TreeMap<>();
-        status.subscribers().stream().filter(each -> !Intake.is(each)).forEach(each -> all.put(each.name(), each));
+        status.subscribers().stream().filter(each -> !Intake.isIntake(each)).forEach(each -> all.put(each.name(), each));
         if (!topics.lacksTables()) {
             topics.all().map(LogListener::progress).forEach(each -> all.put(each.name(), each));
         }
@@ -180,17 +180,17 @@ final class LogSynchronizer implements CrossInstanceSynchronizer {
         if (listener.calls().isExiting()) {
             stopped.complete(null);
         }
-        giveUpWhenIdle(listener, stopped, false);
+        completeWhenIdle(listener, stopped, false);
         return stopped;
     }
 
-    private void giveUpWhenIdle(LogListener listener, CompletableFuture<@Nullable Void> stopped, boolean wasIdle) {
+    private void completeWhenIdle(LogListener listener, CompletableFuture<@Nullable Void> stopped, boolean wasIdle) {
         boolean isIdle = !listener.calls().isRunning() || listener.calls().isExiting();
         if (isIdle && wasIdle) {
             stopped.complete(null);
         } else if (!stopped.isDone()) {
-            long at = topics.context.time().nanos() + FOR_DATABASE.toNanos();
-            Object unused = topics.context.scheduler().at(at, () -> giveUpWhenIdle(listener, stopped, isIdle));
+            long at = topics.context.time().nanos() + DATABASE_SHUTDOWN_TIMEOUT.toNanos();
+            Object unused = topics.context.scheduler().at(at, () -> completeWhenIdle(listener, stopped, isIdle));
         }
     }
 
@@ -199,18 +199,18 @@ final class LogSynchronizer implements CrossInstanceSynchronizer {
         if (isClosed.getAndSet(true)) {
             return;
         }
-        await(stopListeners(), FOR_HANDLERS);
+        await(stopListeners(), HANDLER_SHUTDOWN_TIMEOUT);
         topics.all().forEach(listener -> listener.calls().interruptAll());
-        CompletableFuture<@Nullable Void> left = topics.leave();
+        CompletableFuture<@Nullable Void> departure = topics.leave();
         broadcast.close();
-        await(left, FOR_DATABASE);
+        await(departure, DATABASE_SHUTDOWN_TIMEOUT);
     }
 
-    private static void await(CompletableFuture<?> end, Duration timeout) {
+    private static void await(CompletableFuture<?> future, Duration timeout) {
         try {
-            Object unused = end.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
-        } catch (TimeoutException | ExecutionException late) {
-            log.debug("Continuing the shutdown. Other instances will handle the remaining messages.", late);
+            Object unused = future.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (TimeoutException | ExecutionException failure) {
+            log.debug("Continuing the shutdown. Other instances will handle the remaining messages.", failure);
         } catch (InterruptedException interrupted) {
             InterruptibleThread.interruptAgain();
         }

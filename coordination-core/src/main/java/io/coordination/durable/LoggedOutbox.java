@@ -59,11 +59,11 @@ final class LoggedOutbox implements Outbox {
 
     /** Called only for an owner that has terminated. */
     @Override
-    public List<Row> first(ProcessId owner, int most) {
+    public List<Row> first(ProcessId owner, int limit) {
         if (topics.hasTables()) {
             log.adopt(owner, topics.links.hasInstanceWithoutLog() ? Set.of() : topics.byName.keySet());
         }
-        return outbox.first(owner, most);
+        return outbox.first(owner, limit);
     }
 
     @Override

@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param held the keys that the instance is working on, which must not be assigned to it again
  * @param renew the held keys whose leases are extended
- * @param wanted the maximum number of keys to claim
+ * @param maxKeys the maximum number of keys to claim
  * @param page the number of new messages to group by key if too few keys are due
  */
-record Poll(String owner, List<Release> releases, Set<String> held, List<String> renew, int wanted, int page) {
+record Poll(String owner, List<Release> releases, Set<String> held, List<String> renew, int maxKeys, int page) {
 
     /** Other instances may claim a key this long after it was claimed or renewed. */
     static final Duration LEASE = Duration.ofSeconds(10);
@@ -36,7 +36,7 @@ record Poll(String owner, List<Release> releases, Set<String> held, List<String>
 
     /**
      * @param next the time until another poll may find work, or null if there is no work until a new message arrives
-     * @param wasPageTooShort whether the log may have more keys beyond the page that was read
+     * @param needsLargerPage whether the log may have more keys beyond the page that was read
      */
-    record Result(List<Claim> claims, @Nullable Duration next, boolean wasPageTooShort) {}
+    record Result(List<Claim> claims, @Nullable Duration next, boolean needsLargerPage) {}
 }

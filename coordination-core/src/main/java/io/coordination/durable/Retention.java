@@ -28,14 +28,14 @@ final class Retention {
      *     instance
      */
     static Changes register(TopicProgress progress, String node, List<Registration> listeners) {
-        long ofNewListener = progress.listeners().isEmpty() ? progress.start() : progress.head();
+        long newListenerPosition = progress.listeners().isEmpty() ? progress.start() : progress.head();
         List<Cursor> put = new ArrayList<>();
         for (Registration each : listeners) {
             String name = each.listener();
-            long position = progress.find(name, "").map(Cursor::position).orElse(ofNewListener);
+            long position = progress.find(name, "").map(Cursor::position).orElse(newListenerPosition);
             Cursor listener = new Cursor(
                     each.isOnce() ? Kind.ONCE : Kind.EACH, progress.topic(), name, "", position, progress.now());
-            long ofInstance = progress.find(name, node)
+            long instancePosition = progress.find(name, node)
                     .filter(instance -> instance.kind() == Kind.READER)
                     .map(Cursor::position)
                     .orElse(progress.handledBy(listener));
@@ -45,7 +45,7 @@ final class Retention {
                     progress.topic(),
                     name,
                     node,
-                    ofInstance,
+                    instancePosition,
                     progress.now()));
         }
         return new Changes(put, List.of());
@@ -57,7 +57,7 @@ final class Retention {
      * @param mayReturn the listeners whose cursors are kept, as if the instance had been killed
      */
     static Changes leave(TopicProgress progress, String node, Set<String> mayReturn) {
-        Map<Boolean, List<Cursor>> own = progress.cursors().stream()
+        Map<Boolean, List<Cursor>> nodeCursors = progress.cursors().stream()
                 .filter(cursor -> cursor.isInstance() && cursor.node().equals(node))
                 .map(cursor -> new Cursor(
                         cursor.kind(),
@@ -65,31 +65,31 @@ final class Retention {
                         cursor.listener(),
                         node,
                         cursor.position(),
-                        progress.now() - TopicProgress.SILENCE))
+                        progress.now() - TopicProgress.HEARTBEAT_TIMEOUT))
                 .collect(Collectors.partitioningBy(cursor -> mayReturn.contains(cursor.listener())));
-        return new Changes(own.getOrDefault(true, List.of()), own.getOrDefault(false, List.of()));
+        return new Changes(nodeCursors.getOrDefault(true, List.of()), nodeCursors.getOrDefault(false, List.of()));
     }
 
     /**
      * Advances the start past the messages that all listeners and instances have handled.
      *
-     * @param patience the microseconds after which an instance without a heartbeat is evicted
+     * @param evictionTimeout the microseconds after which an instance without a heartbeat is evicted
      * @param expired the position up to which messages may be deleted even though the topic has no listener
      */
-    static Changes tidy(TopicProgress progress, long patience, long expired) {
-        List<Cursor> silent = new ArrayList<>();
+    static Changes cleanUp(TopicProgress progress, long evictionTimeout, long expired) {
+        List<Cursor> evicted = new ArrayList<>();
         long handled = progress.listeners().isEmpty() ? expired : progress.head();
         for (Cursor cursor : progress.cursors()) {
             if (cursor.isListener()) {
                 handled = Math.min(handled, progress.handledBy(cursor));
-            } else if (cursor.isInstance() && progress.now() - cursor.seenAt() - TopicProgress.SILENCE > patience) {
-                silent.add(cursor);
+            } else if (cursor.isInstance() && progress.now() - cursor.seenAt() - TopicProgress.HEARTBEAT_TIMEOUT > evictionTimeout) {
+                evicted.add(cursor);
             } else if (cursor.kind() == Kind.READER) {
                 handled = Math.min(handled, cursor.position());
             }
         }
         return new Changes(
-                handled > progress.start() ? List.of(progress.cursor(Kind.START).at(handled)) : List.of(), silent);
+                handled > progress.start() ? List.of(progress.cursor(Kind.START).at(handled)) : List.of(), evicted);
     }
 
     /** Removes a listener. If it was the last one, its backlog is not kept for a future listener. */

@@ -56,7 +56,7 @@ final class SharedListener<T> implements LogListener {
     }
 
     @Override
-    public void registered(Cursor own, Cursor ofListener, Cursor head) {
+    public void registered(Cursor instanceCursor, Cursor listenerCursor, Cursor head) {
         isRegistered = true;
         wake();
     }
@@ -90,19 +90,19 @@ final class SharedListener<T> implements LogListener {
             start(polls, () -> send(poll), dispatcher::pollFailed);
         }
         if (dispatcher.isFinished()) {
-            CompletableFuture<@Nullable Void> end = finished;
-            stepper.afterwards(() -> end.complete(null));
+            CompletableFuture<@Nullable Void> completion = finished;
+            stepper.afterwards(() -> completion.complete(null));
         }
         return dispatcher.due();
     }
 
-    private void start(Executor executor, Runnable task, LongConsumer withoutThread) {
+    private void start(Executor executor, Runnable task, LongConsumer onRejected) {
         stepper.afterwards(() -> {
             try {
                 executor.execute(task);
-            } catch (RuntimeException | Error noThread) {
-                callOutage.failed(noThread, context.time().nanos());
-                stepper.act(withoutThread);
+            } catch (RuntimeException | Error rejected) {
+                callOutage.failed(rejected, context.time().nanos());
+                stepper.act(onRejected);
             }
         });
     }
@@ -111,7 +111,7 @@ final class SharedListener<T> implements LogListener {
         Poll.Result result;
         try {
             result = deliveries.exclusively(
-                    calls.name, transaction -> KeyAssignment.answer(poll, transaction, this::keyOf));
+                    calls.name, transaction -> KeyAssignment.execute(poll, transaction, this::keyOf));
             pollOutage.succeeded();
         } catch (RuntimeException | Error failure) {
             pollOutage.failed(failure, context.time().nanos());
@@ -151,7 +151,7 @@ final class SharedListener<T> implements LogListener {
             Outcome outcome = handle(call.entry(), call.attempt());
             callOutage.succeeded();
             if (outcome == Outcome.DONE) {
-                calls.forgetDeadLetterOf(call.entry());
+                calls.deleteRedeliveredDeadLetter(call.entry());
             }
             return outcome;
         } catch (Throwable unavailable) {
@@ -167,17 +167,17 @@ final class SharedListener<T> implements LogListener {
             message = read(entry, attempt);
             String unused = handler.key(message);
         } catch (Throwable unreadable) {
-            return giveUp(entry, 0, unreadable);
+            return moveToDeadLetters(entry, 0, unreadable);
         }
-        long begin = context.time().nanos();
+        long startNanos = context.time().nanos();
         AtomicBoolean wasCalled = new AtomicBoolean();
         try {
-            boolean isOurs = deliveries.handle(
+            boolean wasClaimed = deliveries.handle(
                     calls.name, entry.position(), calls.subscriber.options().timeout(), () -> {
                         wasCalled.set(true);
                         calls.call(message);
                     });
-            if (!isOurs) {
+            if (!wasClaimed) {
                 context.observers().tell(observer -> observer.dropped(DropReason.DUPLICATE));
                 return Outcome.LOST;
             }
@@ -185,15 +185,15 @@ final class SharedListener<T> implements LogListener {
             if (!wasCalled.get()) {
                 throw failure;
             }
-            return calls.failed(entry, attempt, begin, failure) ? Outcome.FAILED : giveUp(entry, attempt, failure);
+            return calls.failed(entry, attempt, startNanos, failure) ? Outcome.FAILED : moveToDeadLetters(entry, attempt, failure);
         }
-        calls.handled(entry, begin);
+        calls.handled(entry, startNanos);
         return Outcome.DONE;
     }
 
-    private Outcome giveUp(LogEntry entry, int attempts, Throwable cause) {
+    private Outcome moveToDeadLetters(LogEntry entry, int attempts, Throwable cause) {
         DeadLetterStore store = context.store().deadLetters();
-        return calls.giveUp(entry, attempts, cause, letter -> store.replaceDelivery(entry.position(), letter))
+        return calls.moveToDeadLetters(entry, attempts, cause, letter -> store.replaceDelivery(entry.position(), letter))
                 ? Outcome.DONE
                 : Outcome.LOST;
     }

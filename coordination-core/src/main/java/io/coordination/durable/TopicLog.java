@@ -21,9 +21,9 @@ public interface TopicLog {
     /**
      * Writes a message to the outbox and the log, like {@link Outbox#add}.
      *
-     * @param committed runs after the commit, and must not block
+     * @param onCommit runs after the commit, and must not block
      */
-    Added add(ProcessId owner, String topic, Body payload, Runnable committed);
+    Added add(ProcessId owner, String topic, Body payload, Runnable onCommit);
 
     record Added(Outbox.Row row, MessageId id) {}
 
@@ -43,10 +43,10 @@ public interface TopicLog {
     /**
      * Adds the messages that a terminated process wrote only to the outbox, unless they were already added.
      *
-     * @param onlyLogged the topics whose messages are removed from the outbox. Messages of other topics stay there and
+     * @param logOnlyTopics the topics whose messages are removed from the outbox. Messages of other topics stay there and
      *     are broadcast from it
      */
-    void adopt(ProcessId owner, Set<String> onlyLogged);
+    void adopt(ProcessId owner, Set<String> logOnlyTopics);
 
     /**
      * Assigns the next positions to committed messages, in commit order.

@@ -22,7 +22,7 @@ public record TopicProgress(
         Map<String, Pending> pending) {
 
     /** An instance without a heartbeat for this long does not count as running. */
-    static final long SILENCE = TimeUnit.SECONDS.toMicros(5);
+    static final long HEARTBEAT_TIMEOUT = TimeUnit.SECONDS.toMicros(5);
 
     /**
      * The unfinished work of a listener. Each value is {@link Long#MAX_VALUE} if there is none.
@@ -72,7 +72,7 @@ public record TopicProgress(
     List<Cursor> running(String listener) {
         return cursors.stream()
                 .filter(cursor -> cursor.isInstance() && cursor.listener().equals(listener))
-                .filter(cursor -> now - cursor.seenAt() < SILENCE)
+                .filter(cursor -> now - cursor.seenAt() < HEARTBEAT_TIMEOUT)
                 .toList();
     }
 

@@ -34,7 +34,7 @@ final class Ballot {
     private long number;
 
     /** The deadline for responses, or {@link Alarm#NEVER} if no election is open. */
-    private long until = Alarm.NEVER;
+    private long deadline = Alarm.NEVER;
 
     /** When this process acquired the lock, or {@link Alarm#NEVER} if it does not hold it. */
     private long lockedAt = Alarm.NEVER;
@@ -53,12 +53,12 @@ final class Ballot {
         return lockedAt != Alarm.NEVER;
     }
 
-    void open(long its, ProcessId self, @Nullable Integer willing, long end) {
-        number = its;
-        until = end;
+    void open(long electionNumber, ProcessId self, @Nullable Integer ownPriority, long closesAt) {
+        number = electionNumber;
+        deadline = closesAt;
         answers.clear();
-        answers.put(self, outlet.answer(its, willing));
-        view.sendAll(new Call(its));
+        answers.put(self, outlet.answer(electionNumber, ownPriority));
+        view.sendAll(new Call(electionNumber));
     }
 
     void add(ProcessId from, Answer answer) {
@@ -67,21 +67,21 @@ final class Ballot {
         }
     }
 
-    long until() {
-        return until;
+    long deadline() {
+        return deadline;
     }
 
     boolean isOpen() {
-        return until != Alarm.NEVER;
+        return deadline != Alarm.NEVER;
     }
 
     boolean isComplete(long now) {
-        return isOpen() && (until <= now || answers.keySet().containsAll(view.linked()));
+        return isOpen() && (deadline <= now || answers.keySet().containsAll(view.linked()));
     }
 
     /** Ends the election. Returns the processes that are willing to lead, best first. */
     List<Candidate> close() {
-        until = Alarm.NEVER;
+        deadline = Alarm.NEVER;
         List<SortedMap<String, Long>> clocks = answers.values().stream()
                 .filter(answer -> answer.priority() != null)
                 .map(answer -> answer.clock().entries())
@@ -100,16 +100,16 @@ final class Ballot {
     }
 
     /** Stops collecting responses, and releases the lock or cancels the wait for it. */
-    void giveUp() {
-        until = Alarm.NEVER;
+    void abandon() {
+        deadline = Alarm.NEVER;
         lockedAt = Alarm.NEVER;
-        outlet.giveLockUp();
+        outlet.giveUpLock();
     }
 
-    void tellOutcome(ElectionOutcome outcome, long now) {
+    void reportOutcome(ElectionOutcome outcome, long now) {
         if (isLocked()) {
-            Duration took = Duration.ofNanos(now - lockedAt);
-            outlet.tell(observer -> observer.ended(group, outcome, took));
+            Duration duration = Duration.ofNanos(now - lockedAt);
+            outlet.notifyObservers(observer -> observer.ended(group, outcome, duration));
         }
     }
 
@@ -121,6 +121,6 @@ final class Ballot {
         return clock.entries().entrySet().stream()
                 .filter(entry -> all.stream().allMatch(other -> other.containsKey(entry.getKey())))
                 .mapToLong(Map.Entry::getValue)
-                .reduce(0, (sum, more) -> Math.min(Long.MAX_VALUE - more, sum) + more);
+                .reduce(0, (sum, value) -> Math.min(Long.MAX_VALUE - value, sum) + value);
     }
 }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** Builds an {@link InstanceCoordinator}. Not thread-safe. */
 public final class CoordinatorBuilder {
 
-    private static final int MOST_GROUPS = 1_000;
+    private static final int MAX_GROUPS = 1_000;
 
     private final ProcessId self;
     private final DistributedLockManager locks;
@@ -46,8 +46,8 @@ public final class CoordinatorBuilder {
 
     /** Adds a group that this instance belongs to. All instances of a group must use the same lease. */
     public CoordinatorBuilder group(String name, GroupSettings settings) {
-        if (groups.size() >= MOST_GROUPS && !groups.containsKey(name)) {
-            throw new IllegalArgumentException("There must be at most " + MOST_GROUPS + " groups.");
+        if (groups.size() >= MAX_GROUPS && !groups.containsKey(name)) {
+            throw new IllegalArgumentException("There must be at most " + MAX_GROUPS + " groups.");
         }
         groups.put(GroupSettings.requireName(name), Objects.requireNonNull(settings, "settings"));
         return this;

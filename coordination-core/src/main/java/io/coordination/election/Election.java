@@ -76,15 +76,15 @@ final class Election {
         return this;
     }
 
-    /** @param knowsAll whether all processes are known, so that no other is about to link */
-    void start(boolean knowsAll, boolean hasOthers) {
-        view.start(knowsAll, now);
-        backoff.start(knowsAll && !hasOthers, now);
+    /** @param knowsAllProcesses whether all processes are known, so that no other is about to link */
+    void start(boolean knowsAllProcesses, boolean hasOthers) {
+        view.start(knowsAllProcesses, now);
+        backoff.start(knowsAllProcesses && !hasOthers, now);
         tick();
     }
 
     long due() {
-        long due = Math.min(view.due(), ballot.until());
+        long due = Math.min(view.due(), ballot.deadline());
         due = isLeaderMissing() ? Math.min(due, backoff.endsAt()) : due;
         return phase == Phase.DECIDED ? Math.min(due, backoff.reservedUntil()) : due;
     }
@@ -94,16 +94,16 @@ final class Election {
         if (isLeaderMissing() && backoff.endsAt() <= now) {
             begin();
         } else if (ballot.isOpen()) {
-            count();
+            countResponses();
         } else if (phase == Phase.DECIDED && backoff.reservedUntil() <= now) {
-            retreat(ElectionOutcome.NOT_TAKEN, backoff.winner() + " did not acquire the lease in time");
+            failElection(ElectionOutcome.NOT_TAKEN, backoff.winner() + " did not acquire the lease in time");
         } else if (phase == Phase.LEADER) {
-            ProcessId better = view.better(now);
+            ProcessId better = view.preferredSuccessor(now);
             if (better != null) {
                 stepDown(better, better + " has a higher priority");
             }
         }
-        view.beat(willing(), now);
+        view.sendHeartbeatIfDue(candidacyPriority(), now);
     }
 
     /**
@@ -124,8 +124,8 @@ final class Election {
     }
 
     /** Returns the priority of this process as a candidate, or null if it is not willing to lead. */
-    private @Nullable Integer willing() {
-        return mayLead && phase != Phase.STEPPING_DOWN && !backoff.isResting(now) ? settings.priority() : null;
+    private @Nullable Integer candidacyPriority() {
+        return mayLead && phase != Phase.STEPPING_DOWN && !backoff.isCoolingDown(now) ? settings.priority() : null;
     }
 
     // ---- holding an election
@@ -136,8 +136,8 @@ final class Election {
             backoff.reserve(self, now);
             takeLease("there is no leader, and no link");
         } else {
-            go(Phase.CANDIDATE, "there is no leader");
-            outlet.takeLock();
+            transitionTo(Phase.CANDIDATE, "there is no leader");
+            outlet.acquireLock();
         }
     }
 
@@ -145,27 +145,27 @@ final class Election {
     void lockTaken(long token) {
         if (phase == Phase.CANDIDATE) {
             ballot.locked(now);
-            go(Phase.VOTING, "it holds the lock of election " + token);
+            transitionTo(Phase.VOTING, "it holds the lock of election " + token);
             vote(token);
         }
     }
 
-    private void vote(long its) {
-        number = Math.max(number, its);
-        ballot.open(its, self, willing(), now + window);
-        count();
+    private void vote(long electionNumber) {
+        number = Math.max(number, electionNumber);
+        ballot.open(electionNumber, self, candidacyPriority(), now + window);
+        countResponses();
     }
 
     /** Called when the lock was refused or lost. */
     void lockLost() {
         if (ballot.isLocked()) {
-            retreat(ElectionOutcome.LOCK_LOST, "the election lock was lost");
+            failElection(ElectionOutcome.LOCK_LOST, "the election lock was lost");
         } else if (phase == Phase.CANDIDATE) {
             abandon("the election lock was not acquired");
         }
     }
 
-    private void count() {
+    private void countResponses() {
         if (!ballot.isComplete(now)) {
             return;
         }
@@ -174,15 +174,15 @@ final class Election {
             // Announce the result only once the lease is free, because the winner could not acquire it earlier
             elected = candidates;
         } else if (candidates.isEmpty()) {
-            retreat(ElectionOutcome.NO_CANDIDATE, "no instance is willing to lead");
+            failElection(ElectionOutcome.NO_CANDIDATE, "no instance is willing to lead");
         } else {
             decided(self, new Decided(number, candidates, 0));
         }
     }
 
-    private void takeLease(String why) {
-        go(Phase.DECIDED, why);
-        outlet.takeLease(Duration.ofNanos(backoff.reservedUntil() - now));
+    private void takeLease(String reason) {
+        transitionTo(Phase.DECIDED, reason);
+        outlet.acquireLease(Duration.ofNanos(backoff.reservedUntil() - now));
     }
 
     /** Returns whether this process is now the leader. */
@@ -190,42 +190,42 @@ final class Election {
         if (!isTakingLease()) {
             return false;
         }
-        ballot.tellOutcome(ElectionOutcome.ELECTED, now);
+        ballot.reportOutcome(ElectionOutcome.ELECTED, now);
         backoff.settled();
         view.lead(term, now);
-        go(Phase.LEADER, "it holds the lease, with term " + term);
-        ballot.giveUp();
+        transitionTo(Phase.LEADER, "it holds the lease, with term " + term);
+        ballot.abandon();
         return true;
     }
 
-    private void notTaken(String why) {
+    private void notTaken(String reason) {
         if (phase == Phase.DECIDED) {
-            retreat(ElectionOutcome.NOT_TAKEN, why);
+            failElection(ElectionOutcome.NOT_TAKEN, reason);
         } else {
             backoff.reserve(null, now);
             backoff.notBefore(now);
         }
     }
 
-    private void retreat(ElectionOutcome outcome, String why) {
-        ballot.tellOutcome(outcome, now);
-        abandon(why);
+    private void failElection(ElectionOutcome outcome, String reason) {
+        ballot.reportOutcome(outcome, now);
+        abandon(reason);
     }
 
-    private void abandon(String why) {
+    private void abandon(String reason) {
         if (backoff.isReservedFor(self)) {
             view.sendAll(new Declined(number));
         }
         withdraw();
-        go(Phase.FOLLOWER, why);
+        transitionTo(Phase.FOLLOWER, reason);
         backoff.failed(now);
     }
 
     private void withdraw() {
         if (isTakingLease()) {
-            outlet.giveLeaseUp();
+            outlet.giveUpLease();
         }
-        ballot.giveUp();
+        ballot.abandon();
         backoff.reserve(null, now);
     }
 
@@ -235,10 +235,10 @@ final class Election {
      * Starts ending the leadership of this process. The next leader is the successor or, if there is none, the winner
      * of an election.
      */
-    void stepDown(@Nullable ProcessId next, String why) {
+    void stepDown(@Nullable ProcessId next, String reason) {
         if (phase == Phase.LEADER) {
             successor = next;
-            go(Phase.STEPPING_DOWN, why);
+            transitionTo(Phase.STEPPING_DOWN, reason);
             if (next == null && !view.linked().isEmpty()) {
                 // No lock is needed, because only the leader does this
                 vote(number + 1);
@@ -256,7 +256,7 @@ final class Election {
         List<Candidate> candidates = elected;
         ProcessId next = successor;
         endTerm("it has stepped down");
-        backoff.rest(now);
+        backoff.startCooldown(now);
         if (!candidates.isEmpty()) {
             decided(self, new Decided(number, candidates, term));
         } else {
@@ -273,16 +273,16 @@ final class Election {
             view.sendAll(new Resigned(term, null));
             backoff.endAt(view.isAlone() ? now : now + window);
         } else if (isTakingLease()) {
-            retreat(ElectionOutcome.NOT_TAKEN, "the lease was not acquired");
+            failElection(ElectionOutcome.NOT_TAKEN, "the lease was not acquired");
         }
     }
 
-    private void endTerm(String why) {
-        ballot.giveUp();
+    private void endTerm(String reason) {
+        ballot.abandon();
         successor = null;
         elected = List.of();
         view.ended(view.term(), now);
-        go(Phase.FOLLOWER, why);
+        transitionTo(Phase.FOLLOWER, reason);
     }
 
     /** Stops this process from starting elections and from being a candidate. */
@@ -291,23 +291,23 @@ final class Election {
         if (phase == Phase.CANDIDATE || phase == Phase.VOTING || phase == Phase.DECIDED) {
             abandon("this instance is leaving");
         }
-        view.tellAll(willing(), now);
+        view.broadcastStanding(candidacyPriority(), now);
     }
 
-    void comeBack() {
+    void rejoin() {
         mayLead = settings.mayLead();
-        backoff.endRest(now);
-        view.tellAll(willing(), now);
+        backoff.endCooldown(now);
+        view.broadcastStanding(candidacyPriority(), now);
     }
 
     // ---- other processes
 
     void linked(ProcessId process) {
-        view.link(process, willing(), now);
+        view.link(process, candidacyPriority(), now);
     }
 
     void unlinked(ProcessId process) {
-        if (view.unlink(process, willing(), now)) {
+        if (view.unlink(process, candidacyPriority(), now)) {
             backoff.notBefore(now);
         }
         if (backoff.isReservedFor(process)) {
@@ -317,42 +317,42 @@ final class Election {
 
     void received(ProcessId from, ElectionMessage message) {
         if (message instanceof Call call && call.number() >= number) {
-            called(from, call);
+            onCall(from, call);
         } else if (message instanceof Answer answer) {
             ballot.add(from, answer);
-            count();
+            countResponses();
         } else if (message instanceof Decided decided && decided.number() >= number) {
             decided(from, decided);
         } else if (message instanceof Declined declined && declined.number() == number && backoff.isReservedFor(from)) {
             notTaken(from + " declined the lease");
         } else if (message instanceof Standing standing) {
-            stands(from, standing);
+            onStanding(from, standing);
         } else if (message instanceof Resigned resigned && resigned.term() >= view.term()) {
             resigned(from, resigned);
         }
     }
 
-    private void called(ProcessId by, Call call) {
+    private void onCall(ProcessId sender, Call call) {
         number = call.number();
         if (phase == Phase.CANDIDATE || phase == Phase.VOTING) {
-            ballot.giveUp();
-            go(Phase.FOLLOWER, by + " is holding election " + number);
+            ballot.abandon();
+            transitionTo(Phase.FOLLOWER, sender + " is holding election " + number);
         }
         backoff.notBefore(now + 2 * window);
         if (view.leader() != null) {
-            view.tell(by, willing(), now);
+            view.sendStanding(sender, candidacyPriority(), now);
         }
-        outlet.send(by, outlet.answer(number, willing()));
+        outlet.send(sender, outlet.answer(number, candidacyPriority()));
     }
 
-    private void decided(ProcessId by, Decided decided) {
+    private void decided(ProcessId sender, Decided decided) {
         number = decided.number();
-        ElectionResult result = new ElectionResult(number, by, decided.winner(), decided.candidates());
+        ElectionResult result = new ElectionResult(number, sender, decided.winner(), decided.candidates());
         view.decided(result);
         if (hasLease()) {
             return;
         }
-        if (by.equals(self)) {
+        if (sender.equals(self)) {
             view.sendAll(decided);
         } else {
             withdraw();
@@ -361,11 +361,11 @@ final class Election {
             view.ended(decided.ending(), now);
         }
         backoff.reserve(decided.winner(), now);
-        String why = " has won election " + number + ": " + result.reason();
+        String reason = " has won election " + number + ": " + result.reason();
         if (decided.winner().equals(self)) {
-            takeLease("it" + why);
+            takeLease("it" + reason);
         } else {
-            go(by.equals(self) ? Phase.DECIDED : Phase.FOLLOWER, decided.winner() + why);
+            transitionTo(sender.equals(self) ? Phase.DECIDED : Phase.FOLLOWER, decided.winner() + reason);
         }
     }
 
@@ -382,30 +382,30 @@ final class Election {
         }
     }
 
-    private void stands(ProcessId from, Standing standing) {
+    private void onStanding(ProcessId from, Standing standing) {
         if (hasLease() && standing.leader() != null && standing.term() > view.term()) {
             // A later lease exists, so this lease must have ended
-            outlet.giveLeaseUp();
+            outlet.giveUpLease();
             leaseLost();
         }
-        if (!view.hear(from, standing, willing(), now)) {
+        if (!view.update(from, standing, candidacyPriority(), now)) {
             return;
         }
         if (phase != Phase.FOLLOWER) {
-            ProcessId leads = view.leader();
-            boolean isWinner = leads != null && backoff.isReservedFor(leads);
-            ballot.tellOutcome(isWinner ? ElectionOutcome.ELECTED : ElectionOutcome.LED_ALREADY, now);
+            ProcessId currentLeader = view.leader();
+            boolean isWinner = currentLeader != null && backoff.isReservedFor(currentLeader);
+            ballot.reportOutcome(isWinner ? ElectionOutcome.ELECTED : ElectionOutcome.LED_ALREADY, now);
             withdraw();
-            go(Phase.FOLLOWER, leads + " is the leader");
+            transitionTo(Phase.FOLLOWER, currentLeader + " is the leader");
         }
         backoff.settled();
     }
 
-    private void go(Phase to, String why) {
-        Phase before = phase;
-        phase = to;
-        if (before != to) {
-            outlet.tell(observer -> observer.phase(group, before, to, why));
+    private void transitionTo(Phase next, String reason) {
+        Phase previous = phase;
+        phase = next;
+        if (previous != next) {
+            outlet.notifyObservers(observer -> observer.phase(group, previous, next, reason));
         }
     }
 }

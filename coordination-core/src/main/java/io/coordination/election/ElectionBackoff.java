@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
 final class ElectionBackoff {
 
     /** At startup, another process may already be the leader, and links take a moment to open. */
-    private static final long LOOKS_AROUND = Duration.ofSeconds(1).toNanos();
+    private static final long STARTUP_DELAY = Duration.ofSeconds(1).toNanos();
 
-    private static final int MOST_DOUBLINGS = 10;
+    private static final int MAX_DOUBLINGS = 10;
 
     /** The offset between elections that several processes start for the same reason. */
     private static final long STAGGER = Duration.ofMillis(20).toNanos();
@@ -25,7 +25,7 @@ final class ElectionBackoff {
     private @Nullable ProcessId winner;
     private long winnerUntil;
     private long notBefore = Alarm.NEVER;
-    private long restsUntil = Long.MIN_VALUE;
+    private long cooldownUntil = Long.MIN_VALUE;
     private int failures;
 
     ElectionBackoff(GroupSettings settings, GroupView view) {
@@ -35,25 +35,25 @@ final class ElectionBackoff {
     }
 
     long endsAt() {
-        long end = Math.max(notBefore, restsUntil);
+        long end = Math.max(notBefore, cooldownUntil);
         return winner != null ? Math.max(end, winnerUntil) : end;
     }
 
     void start(boolean alone, long now) {
-        notBefore = alone ? now : now + LOOKS_AROUND;
+        notBefore = alone ? now : now + STARTUP_DELAY;
     }
 
     void endAt(long at) {
-        notBefore = at + STAGGER * view.wantingBeforeSelf();
+        notBefore = at + STAGGER * view.candidatesBeforeSelf();
     }
 
     void notBefore(long at) {
-        notBefore = Math.max(notBefore, at + STAGGER * view.wantingBeforeSelf());
+        notBefore = Math.max(notBefore, at + STAGGER * view.candidatesBeforeSelf());
     }
 
     /** Records a failed election. The delay doubles each time, up to the lease duration. */
     void failed(long now) {
-        endAt(now + Math.min(lease, window << Math.min(failures++, MOST_DOUBLINGS)));
+        endAt(now + Math.min(lease, window << Math.min(failures++, MAX_DOUBLINGS)));
     }
 
     void settled() {
@@ -85,16 +85,16 @@ final class ElectionBackoff {
     }
 
     /** After stepping down, this process leaves the leadership to other processes for one lease duration. */
-    void rest(long now) {
-        restsUntil = now + lease;
+    void startCooldown(long now) {
+        cooldownUntil = now + lease;
     }
 
-    boolean isResting(long now) {
-        return now < restsUntil;
+    boolean isCoolingDown(long now) {
+        return now < cooldownUntil;
     }
 
-    void endRest(long now) {
+    void endCooldown(long now) {
         notBefore = now;
-        restsUntil = Long.MIN_VALUE;
+        cooldownUntil = Long.MIN_VALUE;
     }
 }

@@ -11,8 +11,8 @@ final class ElectionLog implements ElectionObserver {
     private static final Logger log = SanitizingLogger.named("io.coordination.election");
 
     @Override
-    public void phase(String group, Phase before, Phase now, String why) {
-        log.debug("{}: from {} to {}, because {}", group, before, now, why);
+    public void phase(String group, Phase previous, Phase current, String reason) {
+        log.debug("{}: from {} to {}, because {}", group, previous, current, reason);
     }
 
     @Override
@@ -25,8 +25,8 @@ final class ElectionLog implements ElectionObserver {
     }
 
     @Override
-    public void ended(String group, ElectionOutcome outcome, Duration took) {
-        log.debug("{}: the election ended with {} after {}", group, outcome, took);
+    public void ended(String group, ElectionOutcome outcome, Duration duration) {
+        log.debug("{}: the election ended with {} after {}", group, outcome, duration);
     }
 
     @Override

@@ -11,13 +11,13 @@ import org.jspecify.annotations.Nullable;
 public interface ElectionObserver {
 
     /** The phase of this instance has changed. The reason is a human-readable description. */
-    default void phase(String group, Phase before, Phase now, String why) {}
+    default void phase(String group, Phase previous, Phase current, String reason) {}
 
     /** The leader of the group has changed. {@code leader} is null if the group has none. */
     default void leader(String group, @Nullable Leader leader) {}
 
     /** An election held by this instance has ended. */
-    default void ended(String group, ElectionOutcome outcome, Duration took) {}
+    default void ended(String group, ElectionOutcome outcome, Duration duration) {}
 
     /** A winner was announced, by this instance or another one. */
     default void decided(String group, ElectionResult result) {}

@@ -13,26 +13,26 @@ interface ElectionOutlet {
 
     /**
      * Requests the election lock. Followed by {@link Election#lockTaken} or {@link Election#lockLost}, unless
-     * {@link #giveLockUp} is called first.
+     * {@link #giveUpLock} is called first.
      */
-    void takeLock();
+    void acquireLock();
 
     /** Releases the lock, or cancels the wait for it. */
-    void giveLockUp();
+    void giveUpLock();
 
     /**
      * Requests the leader lease. Followed by {@link Election#leaseTaken} or {@link Election#leaseLost}, unless
-     * {@link #giveLeaseUp} is called first.
+     * {@link #giveUpLease} is called first.
      */
-    void takeLease(Duration waitAtMost);
+    void acquireLease(Duration waitAtMost);
 
     /** Releases the lease, or cancels the wait for it. Work running under the lease is interrupted. */
-    void giveLeaseUp();
+    void giveUpLease();
 
     /** Ends the work of this leader, then releases the lease; followed by {@link Election#released}. */
     void stop();
 
     Answer answer(long number, @Nullable Integer priority);
 
-    void tell(Consumer<ElectionObserver> news);
+    void notifyObservers(Consumer<ElectionObserver> event);
 }

@@ -20,58 +20,58 @@ import org.jspecify.annotations.Nullable;
 /** Encodes and decodes election messages in version 1 of the format described in {@code docs/wire.md}. */
 final class ElectionWire {
 
-    private static final long MOST = Long.MAX_VALUE;
-    private static final int LARGEST_CLOCK = 40 << 10;
-    private static final int LEAST_BYTES_OF_A_CANDIDATE = 6;
-    private static final int MOST_LOAD = 1_000_000;
+    private static final long MAX_NUMBER = Long.MAX_VALUE;
+    private static final int MAX_CLOCK_BYTES = 40 << 10;
+    private static final int MIN_CANDIDATE_BYTES = 6;
+    private static final int MAX_LOAD = 1_000_000;
 
     private ElectionWire() {}
 
     record Envelope(String group, ElectionMessage message) {}
 
     static Body write(Envelope envelope) {
-        Writer to = new Writer();
-        to.text(envelope.group(), GroupSettings.LONGEST_NAME);
+        Writer writer = new Writer();
+        writer.text(envelope.group(), GroupSettings.MAX_NAME_LENGTH);
         ElectionMessage message = envelope.message();
         if (message instanceof Call call) {
-            to.kind(0, call.number());
+            writer.kind(0, call.number());
         } else if (message instanceof Answer answer) {
-            to.kind(1, answer.number());
-            to.priority(answer.priority());
-            to.bytes(answer.clock().toBytes());
-            to.signed(answer.startedAt());
-            to.signed(answer.load());
+            writer.kind(1, answer.number());
+            writer.priority(answer.priority());
+            writer.bytes(answer.clock().toBytes());
+            writer.signed(answer.startedAt());
+            writer.signed(answer.load());
         } else if (message instanceof Decided decided) {
-            to.kind(2, decided.number());
-            to.number(decided.candidates().size(), ElectionResult.MOST_CANDIDATES);
-            decided.candidates().forEach(to::candidate);
-            to.number(decided.ending(), MOST);
+            writer.kind(2, decided.number());
+            writer.number(decided.candidates().size(), ElectionResult.MOST_CANDIDATES);
+            decided.candidates().forEach(writer::candidate);
+            writer.number(decided.ending(), MAX_NUMBER);
         } else if (message instanceof Declined declined) {
-            to.kind(3, declined.number());
+            writer.kind(3, declined.number());
         } else if (message instanceof Standing standing) {
-            to.octet(4);
-            to.priority(standing.priority());
-            to.octet(standing.seesLeader() ? 1 : 0);
-            to.process(standing.leader());
-            to.number(standing.term(), MOST);
-            to.number(standing.age(), MOST);
+            writer.octet(4);
+            writer.priority(standing.priority());
+            writer.octet(standing.seesLeader() ? 1 : 0);
+            writer.process(standing.leader());
+            writer.number(standing.term(), MAX_NUMBER);
+            writer.number(standing.age(), MAX_NUMBER);
         } else if (message instanceof Resigned resigned) {
-            to.kind(5, resigned.term());
-            to.process(resigned.next());
+            writer.kind(5, resigned.term());
+            writer.process(resigned.next());
         }
-        return to.body();
+        return writer.body();
     }
 
     static Envelope read(ProcessId from, Body body) throws MalformedMessageException {
-        Reader in = new Reader(from, body);
+        Reader reader = new Reader(from, body);
         try {
             Envelope envelope =
-                    new Envelope(GroupSettings.requireName(in.text(GroupSettings.LONGEST_NAME)), in.message());
-            in.end();
+                    new Envelope(GroupSettings.requireName(reader.text(GroupSettings.MAX_NAME_LENGTH)), reader.message());
+            reader.end();
             return envelope;
-        } catch (IllegalArgumentException refused) {
+        } catch (IllegalArgumentException invalid) {
             // Names and node ids are validated on construction
-            throw in.malformed(String.valueOf(refused.getMessage()));
+            throw reader.malformed(String.valueOf(invalid.getMessage()));
         }
     }
 
@@ -79,7 +79,7 @@ final class ElectionWire {
 
         void kind(int kind, long number) {
             octet(kind);
-            number(number, MOST);
+            number(number, MAX_NUMBER);
         }
 
         void priority(@Nullable Integer priority) {
@@ -93,14 +93,14 @@ final class ElectionWire {
             octet(process == null ? 0 : 1);
             if (process != null) {
                 text(process.nodeId(), ProcessId.LONGEST_NODE_ID);
-                number(process.incarnation(), MOST);
+                number(process.incarnation(), MAX_NUMBER);
             }
         }
 
         void candidate(Candidate candidate) {
             process(candidate.process());
             signed(candidate.priority());
-            number(candidate.knowledge(), MOST);
+            number(candidate.knowledge(), MAX_NUMBER);
             signed(candidate.startedAt().toEpochMilli());
             signed(candidate.load());
         }
@@ -124,15 +124,15 @@ final class ElectionWire {
             return switch (choice(5)) {
                 case 0 -> new Call(positive());
                 case 1 -> new Answer(positive(), priority(), clock(), signed(), load());
-                case 2 -> new Decided(positive(), candidates(), number(MOST));
-                case 3 -> new Declined(number(MOST));
-                case 4 -> new Standing(priority(), choice(1) == 1, process(), number(MOST), number(MOST));
+                case 2 -> new Decided(positive(), candidates(), number(MAX_NUMBER));
+                case 3 -> new Declined(number(MAX_NUMBER));
+                case 4 -> new Standing(priority(), choice(1) == 1, process(), number(MAX_NUMBER), number(MAX_NUMBER));
                 default -> new Resigned(positive(), process());
             };
         }
 
         long positive() throws MalformedMessageException {
-            long value = number(MOST);
+            long value = number(MAX_NUMBER);
             if (value == 0) {
                 throw malformed("terms and election numbers must be at least 1");
             }
@@ -140,7 +140,7 @@ final class ElectionWire {
         }
 
         List<Candidate> candidates() throws MalformedMessageException {
-            int size = count(ElectionResult.MOST_CANDIDATES, LEAST_BYTES_OF_A_CANDIDATE);
+            int size = count(ElectionResult.MOST_CANDIDATES, MIN_CANDIDATE_BYTES);
             if (size == 0) {
                 throw malformed("an election result must have at least one candidate");
             }
@@ -151,14 +151,14 @@ final class ElectionWire {
                     throw malformed("a candidate has no process id");
                 }
                 candidates.add(new Candidate(
-                        process, inRange(signed()), number(MOST), Instant.ofEpochMilli(signed()), load()));
+                        process, inRange(signed()), number(MAX_NUMBER), Instant.ofEpochMilli(signed()), load()));
             }
             return candidates;
         }
 
         @Nullable
         ProcessId process() throws MalformedMessageException {
-            return choice(1) == 0 ? null : new ProcessId(text(ProcessId.LONGEST_NODE_ID), number(MOST));
+            return choice(1) == 0 ? null : new ProcessId(text(ProcessId.LONGEST_NODE_ID), number(MAX_NUMBER));
         }
 
         @Nullable
@@ -175,7 +175,7 @@ final class ElectionWire {
 
         int load() throws MalformedMessageException {
             long load = signed();
-            if (load < -1 || load > MOST_LOAD) {
+            if (load < -1 || load > MAX_LOAD) {
                 throw malformed("the load of " + load + " percent is out of range");
             }
             return (int) load;
@@ -183,9 +183,9 @@ final class ElectionWire {
 
         VectorClock clock() throws MalformedMessageException {
             try {
-                return VectorClock.fromBytes(bytes(LARGEST_CLOCK));
-            } catch (IllegalArgumentException refused) {
-                throw malformed("a clock is invalid: " + refused.getMessage());
+                return VectorClock.fromBytes(bytes(MAX_CLOCK_BYTES));
+            } catch (IllegalArgumentException invalid) {
+                throw malformed("a clock is invalid: " + invalid.getMessage());
             }
         }
     }

@@ -33,7 +33,7 @@ final class GroupMember implements ElectionOutlet {
     /** Short, because few processes wait at a time and the group has no leader in the meantime. */
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(10);
 
-    private static final long LOOK = Duration.ofSeconds(1).toNanos();
+    private static final long LEADER_POLL_INTERVAL = Duration.ofSeconds(1).toNanos();
 
     final String group;
     private final Election election;
@@ -43,13 +43,13 @@ final class GroupMember implements ElectionOutlet {
     private final Listeners listeners;
     private final Observers<ElectionObserver> observers;
     private final long startedAt;
-    private @Nullable WantedLease lock;
-    private @Nullable WantedLease lease;
-    private long lookAt;
+    private @Nullable RequestedLease lock;
+    private @Nullable RequestedLease lease;
+    private long nextLeaderPollAt;
     private long termFromStore;
 
     /** While this leader's work is stopping, the deadline for giving up the lease. */
-    private long stopBy = Alarm.NEVER;
+    private long stopDeadline = Alarm.NEVER;
 
     private volatile @Nullable LeaderTerm term;
 
@@ -66,7 +66,7 @@ final class GroupMember implements ElectionOutlet {
         this.stepper = stepper;
         this.listeners = listeners;
         this.observers = observers;
-        this.lookAt = participant.channel() == null || participant.channel().discovers()
+        this.nextLeaderPollAt = participant.channel() == null || participant.channel().discovers()
                 ? participant.time().nanos()
                 : Alarm.NEVER;
         this.startedAt = participant.time().now().micros() / 1_000;
@@ -92,18 +92,18 @@ final class GroupMember implements ElectionOutlet {
         if (election.due() <= now) {
             election.at(now).tick();
         }
-        if (lookAt <= now) {
-            lookAt = now + LOOK;
-            lookForLeader();
+        if (nextLeaderPollAt <= now) {
+            nextLeaderPollAt = now + LEADER_POLL_INTERVAL;
+            pollStoreForLeader();
         }
         LeaderTerm stopping = term;
-        if (stopBy != Alarm.NEVER && stopping != null) {
-            boolean isLate = stopBy <= now;
+        if (stopDeadline != Alarm.NEVER && stopping != null) {
+            boolean isLate = stopDeadline <= now;
             if (isLate && !stopping.isIdle()) {
-                Leader late = new Leader(participant.self(), stopping.term());
+                Leader lateLeader = new Leader(participant.self(), stopping.term());
                 int bodies = stopping.bodies.size();
-                int open = stopping.listeners.size();
-                tell(observer -> observer.notStopped(group, late, bodies, open));
+                int listenerCount = stopping.listeners.size();
+                notifyObservers(observer -> observer.notStopped(group, lateLeader, bodies, listenerCount));
             }
             if (isLate || stopping.isIdle() && !election.ballot.isOpen()) {
                 LeaderTerm ended = endTerm();
@@ -112,25 +112,25 @@ final class GroupMember implements ElectionOutlet {
                 complete(ended);
             }
         }
-        return Math.min(Math.min(election.due(), lookAt), stopBy);
+        return Math.min(Math.min(election.due(), nextLeaderPollAt), stopDeadline);
     }
 
     /**
      * Queries the store for the leader, which may have no link to this process. The store reports the holder while this
      * process is waiting for the lease.
      */
-    private void lookForLeader() {
+    private void pollStoreForLeader() {
         if (election.phase == Phase.DECIDED) {
             stepper.afterwards(() -> participant
                     .locks()
                     .status(leaderLease())
                     .map(LockStatus::elsewhere)
                     .ifPresent(leader -> stepper.act(now -> {
-                        long its = leader.token().value();
+                        long storeTerm = leader.token().value();
                         // A previously linked leader is not assumed to be alive just because its lease is still valid
-                        if (its > election.view.term() || its == termFromStore) {
-                            termFromStore = its;
-                            boolean unused = election.view.hear(leader.process(), its, now, now);
+                        if (storeTerm > election.view.term() || storeTerm == termFromStore) {
+                            termFromStore = storeTerm;
+                            boolean unused = election.view.update(leader.process(), storeTerm, now, now);
                         }
                     })));
         }
@@ -139,39 +139,39 @@ final class GroupMember implements ElectionOutlet {
     // ---- the leader's work
 
     /** Returns whether work may begin in this term. */
-    boolean enter(LeaderTerm under, LeaderWork body) {
-        return term == under && under.isHeld() && under.bodies.add(body);
+    boolean enter(LeaderTerm leaderTerm, LeaderWork body) {
+        return term == leaderTerm && leaderTerm.isHeld() && leaderTerm.bodies.add(body);
     }
 
-    void tellNow(Listeners.Registration listener, long now) {
+    void notifyCurrentState(Listeners.Registration listener, long now) {
         Leader currentLeader = status(now).leader();
-        LeaderTerm own = term;
-        stepper.afterwards(() -> listener.tell(each -> each.changed(group, currentLeader), () -> {}));
-        if (own != null && own.isHeld()) {
-            stepper.afterwards(() -> listener.tell(each -> each.elected(own), () -> {}));
+        LeaderTerm currentTerm = term;
+        stepper.afterwards(() -> listener.enqueue(each -> each.changed(group, currentLeader), () -> {}));
+        if (currentTerm != null && currentTerm.isHeld()) {
+            stepper.afterwards(() -> listener.enqueue(each -> each.elected(currentTerm), () -> {}));
         }
     }
 
     CompletableFuture<@Nullable Void> end() {
-        LeaderTerm own = term;
-        return own == null ? CompletableFuture.completedFuture(null) : own.end.copy();
+        LeaderTerm currentTerm = term;
+        return currentTerm == null ? CompletableFuture.completedFuture(null) : currentTerm.end.copy();
     }
 
-    private void leads(Lease taken, long now) {
-        LeaderTerm begun = new LeaderTerm(group, taken);
-        if (!begun.isHeld()) {
+    private void onLeaseAcquired(Lease acquired, long now) {
+        LeaderTerm newTerm = new LeaderTerm(group, acquired);
+        if (!newTerm.isHeld()) {
             // This process was paused when the lease was granted, and the lease has since expired
             releaseLease();
             election.at(now).leaseLost();
-        } else if (!election.at(now).leaseTaken(taken.token().value())) {
+        } else if (!election.at(now).leaseTaken(acquired.token().value())) {
             releaseLease();
         } else {
-            term = begun;
-            listeners.all().forEach(each -> stepper.afterwards(() -> each.tell(listener -> listener.elected(begun), () -> {})));
+            term = newTerm;
+            listeners.all().forEach(each -> stepper.afterwards(() -> each.enqueue(listener -> listener.elected(newTerm), () -> {})));
         }
     }
 
-    private void lost(long now) {
+    private void onLeaseLost(long now) {
         LeaderTerm ended = endTerm();
         revoke(ended);
         election.at(now).leaseLost();
@@ -182,14 +182,14 @@ final class GroupMember implements ElectionOutlet {
      * Ends the work of this term by interrupting its calls and notifying its listeners. Has no effect if called again.
      */
     private void revoke(@Nullable LeaderTerm ending) {
-        if (ending != null && !ending.isOver) {
-            ending.isOver = true;
+        if (ending != null && !ending.isEnded) {
+            ending.isEnded = true;
             ending.bodies.forEach(body -> stepper.afterwards(body.stop));
-            List<Listeners.Registration> told = List.copyOf(listeners.all());
-            ending.listeners.addAll(told);
-            for (Listeners.Registration each : told) {
+            List<Listeners.Registration> registrations = List.copyOf(listeners.all());
+            ending.listeners.addAll(registrations);
+            for (Listeners.Registration each : registrations) {
                 Runnable returned = () -> stepper.act(now -> ending.listeners.remove(each));
-                stepper.afterwards(() -> each.tell(one -> one.revoked(ending), returned));
+                stepper.afterwards(() -> each.enqueue(listener -> listener.revoked(ending), returned));
             }
         }
     }
@@ -197,7 +197,7 @@ final class GroupMember implements ElectionOutlet {
     private @Nullable LeaderTerm endTerm() {
         LeaderTerm ended = term;
         term = null;
-        stopBy = Alarm.NEVER;
+        stopDeadline = Alarm.NEVER;
         return ended;
     }
 
@@ -219,29 +219,29 @@ final class GroupMember implements ElectionOutlet {
     }
 
     @Override
-    public void takeLock() {
-        lock = new WantedLease(stepper);
-        lock.take(
+    public void acquireLock() {
+        lock = new RequestedLease(stepper);
+        lock.acquire(
                 participant.locks(),
                 Resource.of("election", group),
                 options(LOCK_LEASE.plus(settings.window()), settings.window().multipliedBy(2)),
-                (taken, now) -> election.at(now).lockTaken(taken.token().value()),
+                (acquired, now) -> election.at(now).lockTaken(acquired.token().value()),
                 now -> election.at(now).lockLost());
     }
 
     @Override
-    public void giveLockUp() {
+    public void giveUpLock() {
         if (lock != null) {
-            lock.giveUp();
+            lock.abandon();
             lock = null;
         }
     }
 
     @Override
-    public void takeLease(Duration waitAtMost) {
+    public void acquireLease(Duration waitAtMost) {
         releaseLease();
-        lease = new WantedLease(stepper);
-        lease.take(participant.locks(), leaderLease(), options(settings.lease(), waitAtMost), this::leads, this::lost);
+        lease = new RequestedLease(stepper);
+        lease.acquire(participant.locks(), leaderLease(), options(settings.lease(), waitAtMost), this::onLeaseAcquired, this::onLeaseLost);
     }
 
     private Resource leaderLease() {
@@ -258,7 +258,7 @@ final class GroupMember implements ElectionOutlet {
     }
 
     @Override
-    public void giveLeaseUp() {
+    public void giveUpLease() {
         LeaderTerm ended = endTerm();
         releaseLease();
         revoke(ended);
@@ -267,14 +267,14 @@ final class GroupMember implements ElectionOutlet {
 
     private void releaseLease() {
         if (lease != null) {
-            lease.giveUp();
+            lease.abandon();
             lease = null;
         }
     }
 
     @Override
     public void stop() {
-        stopBy = participant.time().nanos() + settings.stopWithin().toNanos();
+        stopDeadline = participant.time().nanos() + settings.stopWithin().toNanos();
         revoke(term);
     }
 
@@ -289,7 +289,7 @@ final class GroupMember implements ElectionOutlet {
     }
 
     @Override
-    public void tell(Consumer<ElectionObserver> news) {
-        stepper.afterwards(() -> observers.tell(news));
+    public void notifyObservers(Consumer<ElectionObserver> event) {
+        stepper.afterwards(() -> observers.tell(event));
     }
 }

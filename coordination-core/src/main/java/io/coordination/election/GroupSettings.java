@@ -21,12 +21,12 @@ public record GroupSettings(
     /** The highest priority. The lowest priority is its negation. */
     public static final int HIGHEST_PRIORITY = 1_000;
 
-    static final int LONGEST_NAME = 128;
+    static final int MAX_NAME_LENGTH = 128;
 
-    private static final Duration SHORTEST_WINDOW = Duration.ofMillis(10);
-    private static final Duration LONGEST_WINDOW = Duration.ofMinutes(1);
-    private static final Duration SHORTEST_LEASE = Duration.ofMillis(500);
-    private static final Duration LONGEST = Duration.ofHours(1);
+    private static final Duration MIN_WINDOW = Duration.ofMillis(10);
+    private static final Duration MAX_WINDOW = Duration.ofMinutes(1);
+    private static final Duration MIN_LEASE = Duration.ofMillis(500);
+    private static final Duration MAX_DURATION = Duration.ofHours(1);
 
     private static final GroupSettings DEFAULTS = new GroupSettings(
             0, true, Preference.STICKY, Duration.ofMillis(500), Duration.ofSeconds(10), Duration.ofSeconds(30));
@@ -47,18 +47,18 @@ public record GroupSettings(
             throw new IllegalArgumentException("priority must be from " + -HIGHEST_PRIORITY + " to " + HIGHEST_PRIORITY + ", but was " + priority + ".");
         }
         Objects.requireNonNull(preference, "preference");
-        requireBetween("window", window, SHORTEST_WINDOW, LONGEST_WINDOW);
-        requireBetween("lease", lease, SHORTEST_LEASE, LONGEST);
-        requireBetween("stopWithin", stopWithin, Duration.ZERO, LONGEST);
+        requireBetween("window", window, MIN_WINDOW, MAX_WINDOW);
+        requireBetween("lease", lease, MIN_LEASE, MAX_DURATION);
+        requireBetween("stopWithin", stopWithin, Duration.ZERO, MAX_DURATION);
     }
 
     /** Validates and returns a group name. Throws {@link IllegalArgumentException} if the name is invalid. */
     public static String requireName(String group) {
         Objects.requireNonNull(group, "group");
         if (group.isBlank()
-                || group.length() > LONGEST_NAME
+                || group.length() > MAX_NAME_LENGTH
                 || group.chars().anyMatch(each -> Character.isISOControl(each) || Character.isSurrogate((char) each))) {
-            throw new IllegalArgumentException("The name of a group must have 1 to " + LONGEST_NAME + " characters, must not be blank, and must not contain control characters or surrogates," + " but was \"" + LogText.of(group) + "\".");
+            throw new IllegalArgumentException("The name of a group must have 1 to " + MAX_NAME_LENGTH + " characters, must not be blank, and must not contain control characters or surrogates," + " but was \"" + LogText.of(group) + "\".");
         }
         return group;
     }
@@ -92,9 +92,9 @@ public record GroupSettings(
         return new GroupSettings(priority, mayLead, preference, window, lease, value);
     }
 
-    private static void requireBetween(String what, Duration value, Duration least, Duration most) {
-        if (Objects.requireNonNull(value, what).compareTo(least) < 0 || value.compareTo(most) > 0) {
-            throw new IllegalArgumentException(what + " must be from " + least + " to " + most + ", but was " + value + ".");
+    private static void requireBetween(String name, Duration value, Duration min, Duration max) {
+        if (Objects.requireNonNull(value, name).compareTo(min) < 0 || value.compareTo(max) > 0) {
+            throw new IllegalArgumentException(name + " must be from " + min + " to " + max + ", but was " + value + ".");
         }
     }
 }

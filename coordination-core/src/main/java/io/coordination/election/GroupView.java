@@ -19,17 +19,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class GroupView {
 
-    private static final long LEADER_BEAT = Duration.ofSeconds(1).toNanos();
-    private static final long FOLLOWER_BEAT = Duration.ofSeconds(10).toNanos();
+    private static final long LEADER_HEARTBEAT_NANOS = Duration.ofSeconds(1).toNanos();
+    private static final long FOLLOWER_HEARTBEAT_NANOS = Duration.ofSeconds(10).toNanos();
 
     /**
      * Leadership is handed over to a process with a higher priority only after this delay, because that process may
      * leave again soon.
      */
-    private static final long SETTLES = Duration.ofSeconds(5).toNanos();
+    private static final long SETTLE_TIME_NANOS = Duration.ofSeconds(5).toNanos();
 
     private static final long NANOS_PER_MILLI = 1_000_000;
-    private static final long OLDEST_MILLIS = Duration.ofDays(1).toMillis();
+    private static final long MAX_AGE_MILLIS = Duration.ofDays(1).toMillis();
 
     private final String group;
     private final ProcessId self;
@@ -38,25 +38,25 @@ final class GroupView {
 
     private @Nullable ProcessId leader;
     private long term;
-    private long heardAt;
+    private long lastSeenAt;
 
     /** Reports from before this time do not prove that the leader is still alive. */
     private long lostAt = Long.MIN_VALUE;
 
     /** The leader that this process last reported to observers. */
-    private @Nullable Leader shown;
+    private @Nullable Leader reportedLeader;
 
-    private long shownSince;
-    private long beatAt = Alarm.NEVER;
+    private long reportedSince;
+    private long nextHeartbeatAt = Alarm.NEVER;
     private boolean mayBeAlone;
-    private @Nullable ElectionResult last;
-    private final SortedMap<ProcessId, Linked> linked = new TreeMap<>();
+    private @Nullable ElectionResult lastResult;
+    private final SortedMap<ProcessId, LinkedProcess> linked = new TreeMap<>();
 
     /**
      * A linked process. A null priority means that it is not a candidate. {@code since} is the time at which it first
      * announced its current priority.
      */
-    private record Linked(@Nullable Integer priority, boolean seesLeader, long since) {}
+    private record LinkedProcess(@Nullable Integer priority, boolean seesLeader, long since) {}
 
     GroupView(String group, ProcessId self, GroupSettings settings, ElectionOutlet outlet) {
         this.group = group;
@@ -67,16 +67,16 @@ final class GroupView {
 
     // ---- Leader
 
-    void start(boolean knowsAll, long now) {
-        mayBeAlone = knowsAll;
-        shownSince = now;
-        beatAt = now;
+    void start(boolean knowsAllMembers, long now) {
+        mayBeAlone = knowsAllMembers;
+        reportedSince = now;
+        nextHeartbeatAt = now;
     }
 
     /** Returns the current leader, or null if there is none. */
     @Nullable
     ProcessId leader() {
-        return leader != null && (leader.equals(self) || heardAt > lostAt) ? leader : null;
+        return leader != null && (leader.equals(self) || lastSeenAt > lostAt) ? leader : null;
     }
 
     /** Returns the term of the latest leader, or 0 if there has been none. */
@@ -85,26 +85,26 @@ final class GroupView {
     }
 
     GroupStatus status(Phase phase, long now) {
-        return new GroupStatus(group, phase, settings, shown, Duration.ofNanos(now - shownSince), last);
+        return new GroupStatus(group, phase, settings, reportedLeader, Duration.ofNanos(now - reportedSince), lastResult);
     }
 
     void decided(ElectionResult result) {
-        last = result;
-        outlet.tell(observer -> observer.decided(group, result));
+        lastResult = result;
+        outlet.notifyObservers(observer -> observer.decided(group, result));
     }
 
     /**
      * Records that a process was the leader at the given time. Returns whether this is new information about a leader
      * that is still alive.
      */
-    boolean hear(ProcessId leads, long leaderTerm, long at, long now) {
-        if (leaderTerm < term || leaderTerm == term && (leader == null || at <= Math.max(heardAt, lostAt))) {
+    boolean update(ProcessId currentLeader, long leaderTerm, long at, long now) {
+        if (leaderTerm < term || leaderTerm == term && (leader == null || at <= Math.max(lastSeenAt, lostAt))) {
             return false;
         }
-        leader = leads;
+        leader = currentLeader;
         term = leaderTerm;
-        heardAt = at;
-        show(now);
+        lastSeenAt = at;
+        reportLeader(now);
         return leader() != null;
     }
 
@@ -112,9 +112,9 @@ final class GroupView {
     void lead(long leaderTerm, long now) {
         leader = self;
         term = leaderTerm;
-        heardAt = now;
-        beatAt = now;
-        show(now);
+        lastSeenAt = now;
+        nextHeartbeatAt = now;
+        reportLeader(now);
     }
 
     /** Records that the given term and all earlier terms have ended. */
@@ -123,32 +123,32 @@ final class GroupView {
             term = leaderTerm;
             leader = null;
         }
-        show(now);
+        reportLeader(now);
     }
 
     long due() {
-        return Math.min(beatAt, goneAt());
+        return Math.min(nextHeartbeatAt, leaderExpiresAt());
     }
 
     /** Returns the time at which the leader is considered gone unless a newer report arrives. */
-    private long goneAt() {
-        return leader == null || leader.equals(self) || heardAt <= lostAt
+    private long leaderExpiresAt() {
+        return leader == null || leader.equals(self) || lastSeenAt <= lostAt
                 ? Alarm.NEVER
-                : heardAt + Math.max(settings.lease().toNanos(), 3 * LEADER_BEAT);
+                : lastSeenAt + Math.max(settings.lease().toNanos(), 3 * LEADER_HEARTBEAT_NANOS);
     }
 
     void tick(long now) {
-        lostAt = goneAt() <= now ? now : lostAt;
-        show(now);
+        lostAt = leaderExpiresAt() <= now ? now : lostAt;
+        reportLeader(now);
     }
 
-    private void show(long now) {
-        ProcessId present = leader();
-        Leader leads = present == null ? null : new Leader(present, new FencingToken(term));
-        if (!Objects.equals(shown, leads)) {
-            shown = leads;
-            shownSince = now;
-            outlet.tell(observer -> observer.leader(group, leads));
+    private void reportLeader(long now) {
+        ProcessId leaderProcess = leader();
+        Leader currentLeader = leaderProcess == null ? null : new Leader(leaderProcess, new FencingToken(term));
+        if (!Objects.equals(reportedLeader, currentLeader)) {
+            reportedLeader = currentLeader;
+            reportedSince = now;
+            outlet.notifyObservers(observer -> observer.leader(group, currentLeader));
         }
     }
 
@@ -166,12 +166,12 @@ final class GroupView {
         return mayBeAlone && linked.isEmpty();
     }
 
-    void link(ProcessId process, @Nullable Integer willing, long now) {
-        linked.put(process, new Linked(null, true, now));
+    void link(ProcessId process, @Nullable Integer localPriority, long now) {
+        linked.put(process, new LinkedProcess(null, true, now));
         if (process.equals(leader())) {
-            tellAll(willing, now);
+            broadcastStanding(localPriority, now);
         } else {
-            tell(process, willing, now);
+            sendStanding(process, localPriority, now);
         }
     }
 
@@ -179,14 +179,14 @@ final class GroupView {
      * Removes a linked process and returns whether it was the leader. The leader is then considered gone, unless
      * another process has a newer report of it.
      */
-    boolean unlink(ProcessId process, @Nullable Integer willing, long now) {
+    boolean unlink(ProcessId process, @Nullable Integer localPriority, long now) {
         linked.remove(process);
         if (!process.equals(leader())) {
             return false;
         }
         lostAt = now;
-        show(now);
-        tellAll(willing, now);
+        reportLeader(now);
+        broadcastStanding(localPriority, now);
         return true;
     }
 
@@ -194,21 +194,21 @@ final class GroupView {
      * Processes another process's report of the current leader and of its own candidacy. Returns whether this is new
      * information about a leader that is still alive.
      */
-    boolean hear(ProcessId from, Standing standing, @Nullable Integer willing, long now) {
-        linked.computeIfPresent(from, (same, before) -> {
-            long since = Objects.equals(before.priority, standing.priority()) ? before.since : now;
-            return new Linked(standing.priority(), standing.seesLeader(), since);
+    boolean update(ProcessId from, Standing standing, @Nullable Integer localPriority, long now) {
+        linked.computeIfPresent(from, (key, previous) -> {
+            long since = Objects.equals(previous.priority, standing.priority()) ? previous.since : now;
+            return new LinkedProcess(standing.priority(), standing.seesLeader(), since);
         });
-        ProcessId leads = standing.leader();
-        long at = now - Math.min(standing.age(), OLDEST_MILLIS) * NANOS_PER_MILLI;
-        if (leads == null || leads.equals(self) || self.equals(leader()) || !hear(leads, standing.term(), at, now)) {
+        ProcessId currentLeader = standing.leader();
+        long at = now - Math.min(standing.age(), MAX_AGE_MILLIS) * NANOS_PER_MILLI;
+        if (currentLeader == null || currentLeader.equals(self) || self.equals(leader()) || !update(currentLeader, standing.term(), at, now)) {
             return false;
         }
-        if (from.equals(leads)) {
+        if (from.equals(currentLeader)) {
             // Relay the report to processes that have no link to the leader
             linked.forEach((other, known) -> {
                 if (!known.seesLeader && !other.equals(from)) {
-                    tell(other, willing, now);
+                    sendStanding(other, localPriority, now);
                 }
             });
         }
@@ -218,9 +218,9 @@ final class GroupView {
     /**
      * Returns the number of candidates that sort before this process, which is used to stagger the start of elections.
      */
-    long wantingBeforeSelf() {
+    long candidatesBeforeSelf() {
         return linked.headMap(self).values().stream()
-                .filter(each -> each.priority != null)
+                .filter(entry -> entry.priority != null)
                 .count();
     }
 
@@ -229,17 +229,17 @@ final class GroupView {
      * leader.
      */
     @Nullable
-    ProcessId better(long now) {
-        if (settings.preference() != Preference.PRIORITY || now - shownSince < SETTLES) {
+    ProcessId preferredSuccessor(long now) {
+        if (settings.preference() != Preference.PRIORITY || now - reportedSince < SETTLE_TIME_NANOS) {
             return null;
         }
         ProcessId best = null;
         int highest = settings.priority();
-        for (var each : linked.entrySet()) {
-            Integer candidatePriority = each.getValue().priority;
-            if (candidatePriority != null && candidatePriority > highest && each.getValue().since <= now - SETTLES) {
+        for (var entry : linked.entrySet()) {
+            Integer candidatePriority = entry.getValue().priority;
+            if (candidatePriority != null && candidatePriority > highest && entry.getValue().since <= now - SETTLE_TIME_NANOS) {
                 highest = candidatePriority;
-                best = each.getKey();
+                best = entry.getKey();
             }
         }
         return best;
@@ -247,9 +247,9 @@ final class GroupView {
 
     /** Returns the process with the given node id, or null if it is not linked or is not a candidate. */
     @Nullable
-    ProcessId wanting(String node) {
+    ProcessId findCandidate(String node) {
         return linked.entrySet().stream()
-                .filter(each -> each.getKey().nodeId().equals(node) && each.getValue().priority != null)
+                .filter(entry -> entry.getKey().nodeId().equals(node) && entry.getValue().priority != null)
                 .map(Map.Entry::getKey)
                 .findFirst()
                 .orElse(null);
@@ -260,21 +260,21 @@ final class GroupView {
     }
 
     /** @param localPriority the priority of this process, or null if it is not a candidate */
-    void tell(ProcessId to, @Nullable Integer willing, long now) {
-        ProcessId leads = leader();
-        boolean seesLeader = leads != null && (leads.equals(self) || linked.containsKey(leads));
-        long age = self.equals(leader) ? 0 : (now - heardAt) / NANOS_PER_MILLI;
-        outlet.send(to, new Standing(willing, seesLeader, leads, term, age));
+    void sendStanding(ProcessId to, @Nullable Integer localPriority, long now) {
+        ProcessId currentLeader = leader();
+        boolean seesLeader = currentLeader != null && (currentLeader.equals(self) || linked.containsKey(currentLeader));
+        long age = self.equals(leader) ? 0 : (now - lastSeenAt) / NANOS_PER_MILLI;
+        outlet.send(to, new Standing(localPriority, seesLeader, currentLeader, term, age));
     }
 
-    void tellAll(@Nullable Integer willing, long now) {
-        linked.keySet().forEach(process -> tell(process, willing, now));
+    void broadcastStanding(@Nullable Integer localPriority, long now) {
+        linked.keySet().forEach(process -> sendStanding(process, localPriority, now));
     }
 
-    void beat(@Nullable Integer willing, long now) {
-        if (beatAt <= now) {
-            tellAll(willing, now);
-            beatAt = now + (self.equals(leader) ? LEADER_BEAT : FOLLOWER_BEAT);
+    void sendHeartbeatIfDue(@Nullable Integer localPriority, long now) {
+        if (nextHeartbeatAt <= now) {
+            broadcastStanding(localPriority, now);
+            nextHeartbeatAt = now + (self.equals(leader) ? LEADER_HEARTBEAT_NANOS : FOLLOWER_HEARTBEAT_NANOS);
         }
     }
 }

@@ -22,7 +22,7 @@ final class LeaderTerm implements Leadership {
 
     final CompletableFuture<@Nullable Void> end = new CompletableFuture<>();
 
-    volatile boolean isOver;
+    volatile boolean isEnded;
 
     LeaderTerm(String group, Lease lease) {
         this.group = group;
@@ -42,7 +42,7 @@ final class LeaderTerm implements Leadership {
     @Override
     public boolean isHeld() {
         LeaseState state = lease.state();
-        return !isOver && (state == LeaseState.HELD || state == LeaseState.AT_RISK);
+        return !isEnded && (state == LeaseState.HELD || state == LeaseState.AT_RISK);
     }
 
     @Override

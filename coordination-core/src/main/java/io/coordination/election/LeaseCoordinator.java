@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 final class LeaseCoordinator implements InstanceCoordinator {
 
     /** How long {@link #close} waits beyond the time that work is allowed for stopping. */
-    private static final Duration FAREWELL = Duration.ofSeconds(2);
+    private static final Duration CLOSE_GRACE_PERIOD = Duration.ofSeconds(2);
 
     private final @Nullable Channel channel;
     private final Stepper stepper;
@@ -48,13 +48,13 @@ final class LeaseCoordinator implements InstanceCoordinator {
     LeaseCoordinator(
             Participant participant,
             Map<String, GroupSettings> settingsByGroup,
-            @Nullable Scheduler shared,
+            @Nullable Scheduler sharedScheduler,
             Executor callbacks,
-            List<ElectionObserver> observing) {
+            List<ElectionObserver> customObservers) {
         channel = participant.channel();
-        stepper = new Stepper(participant.time(), shared, this::settle);
+        stepper = new Stepper(participant.time(), sharedScheduler, this::settle);
         listeners = new Listeners(callbacks);
-        List<ElectionObserver> all = new ArrayList<>(observing);
+        List<ElectionObserver> all = new ArrayList<>(customObservers);
         all.add(listeners);
         Observers<ElectionObserver> observers = new Observers<>(all);
         settingsByGroup.forEach((name, settings) ->
@@ -156,7 +156,7 @@ final class LeaseCoordinator implements InstanceCoordinator {
                 throw new NotLeaderException(
                         group, "This instance does not lead \"" + group + "\", and cannot hand it over.");
             }
-            ProcessId successor = member.at(now).view.wanting(node);
+            ProcessId successor = member.at(now).view.findCandidate(node);
             if (successor == null) {
                 throw new IllegalArgumentException("\"" + node + "\" cannot take over \"" + group + "\": it is not linked to this instance, or is not a candidate.");
             }
@@ -169,9 +169,9 @@ final class LeaseCoordinator implements InstanceCoordinator {
     public Subscription watch(LeadershipListener listener) {
         Objects.requireNonNull(listener, "listener");
         return stepper.take(now -> {
-            Listeners.Registration added = listeners.add(listener);
-            groups.values().forEach(member -> member.tellNow(added, now));
-            return () -> listeners.all().remove(added);
+            Listeners.Registration registration = listeners.add(listener);
+            groups.values().forEach(member -> member.notifyCurrentState(registration, now));
+            return () -> listeners.all().remove(registration);
         });
     }
 
@@ -183,11 +183,11 @@ final class LeaseCoordinator implements InstanceCoordinator {
         stepper.act(now -> {
             if (isPaused && !isClosed) {
                 isPaused = false;
-                groups.values().forEach(member -> member.at(now).comeBack());
+                groups.values().forEach(member -> member.at(now).rejoin());
             } else if (!isStarted && !isClosed) {
                 isStarted = true;
-                boolean knowsAll = channel == null || channel.discovers();
-                groups.values().forEach(member -> member.at(now).start(knowsAll, !members.isEmpty()));
+                boolean knowsAllMembers = channel == null || channel.discovers();
+                groups.values().forEach(member -> member.at(now).start(knowsAllMembers, !members.isEmpty()));
                 members.stream()
                         .map(Member::linked)
                         .filter(Objects::nonNull)
@@ -205,11 +205,11 @@ final class LeaseCoordinator implements InstanceCoordinator {
         });
     }
 
-    private CompletableFuture<@Nullable Void> leave(String why, long now) {
+    private CompletableFuture<@Nullable Void> leave(String reason, long now) {
         return CompletableFuture.allOf(groups.values().stream()
                 .map(member -> {
                     member.at(now).leave();
-                    member.at(now).stepDown(null, why);
+                    member.at(now).stepDown(null, reason);
                     return member.end();
                 })
                 .toArray(CompletableFuture<?>[]::new));
@@ -227,10 +227,10 @@ final class LeaseCoordinator implements InstanceCoordinator {
     @Override
     public void close() {
         try {
-            shutDown().toCompletableFuture().get(stopWithin.plus(FAREWELL).toMillis(), TimeUnit.MILLISECONDS);
+            shutDown().toCompletableFuture().get(stopWithin.plus(CLOSE_GRACE_PERIOD).toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException interrupted) {
             InterruptibleThread.interruptAgain();
-        } catch (ExecutionException | TimeoutException late) {
+        } catch (ExecutionException | TimeoutException failure) {
             // Unfinished work has already been reported, and its leases will expire
             stepper.close();
         }
@@ -250,13 +250,13 @@ final class LeaseCoordinator implements InstanceCoordinator {
         }
     }
 
-    void linksChanged(@Nullable ProcessId gone, @Nullable ProcessId come) {
+    void linksChanged(@Nullable ProcessId unlinked, @Nullable ProcessId linked) {
         stepper.act(now -> groups.values().forEach(member -> {
-            if (isStarted && gone != null) {
-                member.at(now).unlinked(gone);
+            if (isStarted && unlinked != null) {
+                member.at(now).unlinked(unlinked);
             }
-            if (isStarted && come != null) {
-                member.at(now).linked(come);
+            if (isStarted && linked != null) {
+                member.at(now).linked(linked);
             }
         }));
     }

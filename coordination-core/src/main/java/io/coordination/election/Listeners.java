@@ -17,7 +17,7 @@ final class Listeners implements ElectionObserver {
     private static final Logger log = SanitizingLogger.named("io.coordination.election");
 
     /** The maximum number of pending events for one listener. Further events are dropped. */
-    private static final int MOST_UNTOLD = 10_000;
+    private static final int MAX_PENDING_EVENTS = 10_000;
 
     private final Executor executor;
     private final List<Registration> all = new CopyOnWriteArrayList<>();
@@ -27,14 +27,14 @@ final class Listeners implements ElectionObserver {
     }
 
     Registration add(LeadershipListener listener) {
-        Registration told = new Registration(listener);
-        all.add(told);
-        return told;
+        Registration registration = new Registration(listener);
+        all.add(registration);
+        return registration;
     }
 
     @Override
     public void leader(String group, @Nullable Leader leader) {
-        all.forEach(listener -> listener.tell(each -> each.changed(group, leader), () -> {}));
+        all.forEach(listener -> listener.enqueue(target -> target.changed(group, leader), () -> {}));
     }
 
     List<Registration> all() {
@@ -45,8 +45,8 @@ final class Listeners implements ElectionObserver {
     void execute(Runnable task) {
         try {
             executor.execute(task);
-        } catch (RuntimeException | Error refused) {
-            log.error("No thread is available for leadership listeners; notifying them on the calling thread.", refused);
+        } catch (RuntimeException | Error rejected) {
+            log.error("No thread is available for leadership listeners; notifying them on the calling thread.", rejected);
             task.run();
         }
     }
@@ -54,8 +54,8 @@ final class Listeners implements ElectionObserver {
     final class Registration {
 
         private final LeadershipListener listener;
-        private final EffectQueue news = new EffectQueue();
-        private final AtomicInteger untold = new AtomicInteger();
+        private final EffectQueue events = new EffectQueue();
+        private final AtomicInteger pendingEvents = new AtomicInteger();
 
         /** The listener call in progress, or null if there is none. */
         private volatile @Nullable RunningBody running;
@@ -71,18 +71,18 @@ final class Listeners implements ElectionObserver {
         }
 
         /** @param afterwards always runs, either when the listener has returned or when the event is dropped */
-        void tell(Consumer<LeadershipListener> what, Runnable afterwards) {
-            if (untold.incrementAndGet() > MOST_UNTOLD) {
-                untold.decrementAndGet();
+        void enqueue(Consumer<LeadershipListener> notification, Runnable afterwards) {
+            if (pendingEvents.incrementAndGet() > MAX_PENDING_EVENTS) {
+                pendingEvents.decrementAndGet();
                 log.error("{} is not returning, so further leadership events for it are dropped.", listener);
                 afterwards.run();
                 return;
             }
-            news.add(() -> {
-                untold.decrementAndGet();
+            events.add(() -> {
+                pendingEvents.decrementAndGet();
                 running = new RunningBody();
                 try {
-                    what.accept(listener);
+                    notification.accept(listener);
                 } catch (Throwable failure) {
                     log.error(
                             "{} failed to handle a leadership event." + " Other listeners are still notified.",
@@ -92,7 +92,7 @@ final class Listeners implements ElectionObserver {
                 running = null;
                 afterwards.run();
             });
-            execute(news::run);
+            execute(events::run);
         }
     }
 }

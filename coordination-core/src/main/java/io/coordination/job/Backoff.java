@@ -9,14 +9,14 @@ import java.time.Instant;
  */
 final class Backoff {
 
-    private static final long FIRST_PAUSE = Duration.ofMillis(100).toNanos();
+    private static final long INITIAL_PAUSE_NANOS = Duration.ofMillis(100).toNanos();
 
-    private final long longestPause;
+    private final long maxPause;
     private int refusals;
     private long endsAt;
 
-    Backoff(long longestPause) {
-        this.longestPause = longestPause;
+    Backoff(long maxPause) {
+        this.maxPause = maxPause;
     }
 
     /** Returns the end of the pause on the monotonic clock. */
@@ -27,7 +27,7 @@ final class Backoff {
     /** Starts a pause that is twice as long as the previous one. */
     void pause(Instant nextTick, Now now) {
         pauseUntil(nextTick, now);
-        endsAt = Math.min(endsAt, now.nanos() + Math.min(longestPause, FIRST_PAUSE << Math.min(refusals++, 16)));
+        endsAt = Math.min(endsAt, now.nanos() + Math.min(maxPause, INITIAL_PAUSE_NANOS << Math.min(refusals++, 16)));
     }
 
     void pauseUntil(Instant nextTick, Now now) {

@@ -20,7 +20,7 @@ public final class Firing {
 
     private final JobWorker worker;
     private final JobWatch job;
-    private volatile boolean isOver;
+    private volatile boolean isEnded;
     private volatile @Nullable JobTick tick;
     private volatile boolean isClaimed;
 
@@ -37,7 +37,7 @@ public final class Firing {
         if (worker.locked(now -> !worker.isStopped() && job.isDue(now))) {
             return false;
         }
-        isOver = true;
+        isEnded = true;
         worker.change(job::dismiss);
         return true;
     }
@@ -53,25 +53,25 @@ public final class Firing {
         } else {
             write(change);
         }
-        isOver = tick == null;
+        isEnded = tick == null;
         return tick;
     }
 
     private void write(Change change) {
         try {
-            if (!worker.locked(now -> job.isStoreAway())) {
+            if (!worker.locked(now -> job.isStoreUnavailable())) {
                 isClaimed = !worker.store().replace(List.of(change)).isEmpty();
-                worker.change(now -> answered(change, now));
+                worker.change(now -> onClaimResponse(change, now));
                 return;
             }
         } catch (RuntimeException failure) {
             log.debug("The store did not respond to the claim for the job {}", job.name, failure);
         }
-        worker.change(now -> tick = job.claimUnanswered(now));
+        worker.change(now -> tick = job.onClaimFailure(now));
     }
 
-    private void answered(Change change, Now now) {
-        tick = job.claimAnswered(change, isClaimed, now);
+    private void onClaimResponse(Change change, Now now) {
+        tick = job.onClaimResponse(change, isClaimed, now);
         if (!isClaimed) {
             // One read saves the calls queued behind this one from making claims that would also fail
             worker.jobs.values().stream().filter(JobWatch::isDispatched).forEach(waiting -> waiting.refresh(now));
@@ -91,10 +91,10 @@ public final class Firing {
      * when storing it has failed, in which case it is retried.
      */
     public CompletableFuture<@Nullable Void> end(Ending ending) {
-        if (isOver) {
+        if (isEnded) {
             return CompletableFuture.completedFuture(null);
         }
-        isOver = true;
+        isEnded = true;
         String warning = worker.store().warning();
         worker.change(now -> {
             if (tick == null) {

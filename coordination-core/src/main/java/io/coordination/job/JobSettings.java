@@ -22,12 +22,12 @@ public record JobSettings(
     public static final int MAXIMUM_CATCH_UP = 1_000;
 
     /** With a shorter lease, a brief pause would be mistaken for a crash. */
-    private static final Duration SHORTEST_LEASE = Duration.ofSeconds(1);
+    private static final Duration MIN_LEASE = Duration.ofSeconds(1);
 
     public JobSettings {
         requireAtMost("retriesAfterCrash", retriesAfterCrash, MAXIMUM_RETRIES);
         requireAtMost("catchUp", catchUp, MAXIMUM_CATCH_UP);
-        lease = lease.compareTo(SHORTEST_LEASE) < 0 ? SHORTEST_LEASE : lease;
+        lease = lease.compareTo(MIN_LEASE) < 0 ? MIN_LEASE : lease;
     }
 
     /** {@return settings without retries or catch-up} */

@@ -82,11 +82,11 @@ record JobState(
     /** Returns the state after a run has ended. A retry that another instance has started in the meantime continues. */
     JobState after(Claim claim, JobRun run, JobSettings settings) {
         Outcome outcome = run.outcome();
-        JobState moved = movedPast(claim, run, settings);
+        JobState advanced = advancedPast(claim, run, settings);
         int newFailures = outcome == Outcome.SKIPPED || claim.isSameAs(crashed) ? failures : failures + 1;
         return new JobState(
-                moved.cursors,
-                moved.lastCronTick,
+                advanced.cursors,
+                advanced.lastCronTick,
                 claim.isSameAs(running) ? null : running,
                 outcome == Outcome.CRASHED ? claim : null,
                 outcome == Outcome.SUCCEEDED ? run.startedAt().plus(run.duration()) : lastSuccess,
@@ -96,7 +96,7 @@ record JobState(
                 lockLingersUntil);
     }
 
-    private JobState movedPast(Claim claim, JobRun run, JobSettings settings) {
+    private JobState advancedPast(Claim claim, JobRun run, JobSettings settings) {
         if (claim.schedule().equals(Claim.NO_SCHEDULE)) {
             return this;
         }
@@ -110,8 +110,8 @@ record JobState(
         } else if (claim.schedule().startsWith(Claim.FIXED_DELAY)) {
             cursor = run.startedAt().plus(duration);
         }
-        Map<String, Instant> moved = new HashMap<>(cursors);
-        moved.merge(claim.schedule(), cursor, Now::later);
-        return withCursors(moved, isCron ? Now.later(lastCronTick, tick) : lastCronTick);
+        Map<String, Instant> advanced = new HashMap<>(cursors);
+        advanced.merge(claim.schedule(), cursor, Now::later);
+        return withCursors(advanced, isCron ? Now.later(lastCronTick, tick) : lastCronTick);
     }
 }

@@ -40,8 +40,8 @@ public interface JobStore {
 
         /** {@return the history after this change, truncated to its maximum length} */
         public String prependTo(String stored) {
-            String all = history + stored;
-            return all.substring(0, Math.min(all.length(), HISTORY_LENGTH));
+            String combined = history + stored;
+            return combined.substring(0, Math.min(combined.length(), HISTORY_LENGTH));
         }
     }
 

@@ -27,8 +27,8 @@ final class JobText {
      */
     static final int HISTORY_SIZE = 20;
 
-    private static final int LONGEST_INSTANCE = 70;
-    private static final int LONGEST_FAILURE = 100;
+    private static final int MAX_INSTANCE_LENGTH = 70;
+    private static final int MAX_FAILURE_LENGTH = 100;
     private static final Logger log = SanitizingLogger.named("io.coordination.job");
 
     private JobText() {}
@@ -56,8 +56,8 @@ final class JobText {
                     .lines()
                     .map(line -> line.split(" ", -1))
                     .collect(Collectors.groupingBy(words -> words[0])));
-        } catch (IllegalArgumentException | IndexOutOfBoundsException | NoSuchElementException damaged) {
-            log.warn("The stored state of the job {} cannot be read and will be replaced: {}", job, damaged.toString());
+        } catch (IllegalArgumentException | IndexOutOfBoundsException | NoSuchElementException corrupt) {
+            log.warn("The stored state of the job {} cannot be read and will be replaced: {}", job, corrupt.toString());
             return JobState.EMPTY;
         }
     }
@@ -88,7 +88,7 @@ final class JobText {
                 : line(
                         kind,
                         words(claim.tick()),
-                        word(claim.instance(), LONGEST_INSTANCE),
+                        word(claim.instance(), MAX_INSTANCE_LENGTH),
                         claim.startedAt(),
                         claim.maximumHold().toMillis(),
                         claim.owner(),
@@ -111,10 +111,10 @@ final class JobText {
         return line(
                 run.outcome(),
                 words(run.tick()),
-                word(run.instance(), LONGEST_INSTANCE),
+                word(run.instance(), MAX_INSTANCE_LENGTH),
                 run.startedAt(),
                 run.duration().toMillis(),
-                word(Objects.requireNonNullElse(run.failure(), ""), LONGEST_FAILURE));
+                word(Objects.requireNonNullElse(run.failure(), ""), MAX_FAILURE_LENGTH));
     }
 
     /**
@@ -138,7 +138,7 @@ final class JobText {
                     duration(words[6]),
                     JobRun.Outcome.valueOf(words[0]),
                     words[7].isEmpty() ? null : words[7]));
-        } catch (IllegalArgumentException | IndexOutOfBoundsException unknown) {
+        } catch (IllegalArgumentException | IndexOutOfBoundsException unreadable) {
             return Optional.empty();
         }
     }
@@ -158,8 +158,8 @@ final class JobText {
     }
 
     /** Shortens informational text to one word. Keeps the end, which is what distinguishes instance and class names. */
-    private static String word(String text, int longest) {
-        return text.substring(Math.max(0, text.length() - longest)).replaceAll("[^!-~]", "?");
+    private static String word(String text, int maxLength) {
+        return text.substring(Math.max(0, text.length() - maxLength)).replaceAll("[^!-~]", "?");
     }
 
     private static Instant time(String millis) {

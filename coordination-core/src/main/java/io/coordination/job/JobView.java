@@ -18,7 +18,7 @@ final class JobView {
     private JobState state = JobState.EMPTY;
     private long readAt;
     private boolean isReachable;
-    private long silence;
+    private long unchangedNanos;
 
     JobView(String job, Duration lease) {
         this.job = job;
@@ -35,7 +35,7 @@ final class JobView {
      */
     void read(@Nullable Row row, Now now) {
         long stored = row == null ? 0 : row.version();
-        silence = isReachable && stored == version ? silence + Math.min(now.nanos() - readAt, lease / 2) : 0;
+        unchangedNanos = isReachable && stored == version ? unchangedNanos + Math.min(now.nanos() - readAt, lease / 2) : 0;
         readAt = now.nanos();
         isReachable = true;
         version = stored;
@@ -46,8 +46,8 @@ final class JobView {
         isReachable = false;
     }
 
-    boolean isSilentForALease() {
-        return silence >= lease;
+    boolean isUnchangedForFullLease() {
+        return unchangedNanos >= lease;
     }
 
     /** Versions are derived from the clock, so that they keep increasing even if the store loses the row. */

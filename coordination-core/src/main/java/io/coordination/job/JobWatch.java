@@ -26,7 +26,7 @@ final class JobWatch {
     /** An outage shorter than this does not cause a cron tick to be missed. */
     private static final Duration GRACE = Duration.ofSeconds(2);
 
-    private static final long LONGEST_OUTAGE_PAUSE = Duration.ofSeconds(1).toNanos();
+    private static final long MAX_OUTAGE_PAUSE_NANOS = Duration.ofSeconds(1).toNanos();
     private static final Logger log = SanitizingLogger.named("io.coordination.job");
 
     /** An action requested by a step. */
@@ -58,15 +58,15 @@ final class JobWatch {
     private Phase phase = Phase.IDLE;
 
     /** The local run. Retained after the RUNNING phase until its end has been stored. */
-    private @Nullable OwnRun own;
+    private @Nullable LocalRun localRun;
 
     private long claims;
-    private long lookAt;
+    private long nextStepAt;
 
     /** Whether the row is this instance's latest write, or was read for the current step. */
     private boolean isFresh;
 
-    private boolean isStoreAway;
+    private boolean isStoreUnavailable;
     private @Nullable Long requestedAt;
 
     JobWatch(String name, JobSettings settings, String owner, String instance) {
@@ -83,15 +83,15 @@ final class JobWatch {
     // ---- Worker steps
 
     /** Returns the time of the next {@link #step} on the monotonic clock. */
-    long lookAt() {
-        return phase == Phase.CLAIMING ? Alarm.NEVER : lookAt;
+    long nextStepAt() {
+        return phase == Phase.CLAIMING ? Alarm.NEVER : nextStepAt;
     }
 
     /** Requests a new read followed by a step. Has no effect during a run, which continues from its own last write. */
     void refresh(Now now) {
         if (phase != Phase.RUNNING) {
             isFresh = false;
-            lookAt = now.nanos();
+            nextStepAt = now.nanos();
         }
     }
 
@@ -109,9 +109,9 @@ final class JobWatch {
 
     void read(@Nullable Row row, Now now) {
         view.read(row, now);
-        timetable.missNoneAfter(now.time());
+        timetable.capMissedUntil(now.time());
         isFresh = true;
-        isStoreAway = false;
+        isStoreUnavailable = false;
     }
 
     void written(Change change, boolean isWritten, Now now) {
@@ -120,22 +120,22 @@ final class JobWatch {
         }
         isFresh = isWritten;
         if (!isWritten || phase != Phase.RUNNING) {
-            lookAt = now.nanos();
+            nextStepAt = now.nanos();
         }
     }
 
     @Nullable
     Effect step(Now now) {
         JobState state = view.state();
-        OwnRun run = own;
+        LocalRun run = localRun;
         if (run != null && !run.hasEnded()) {
             return sendHeartbeat(run, state, now);
         }
-        lookAt = Alarm.NEVER;
-        if (run != null && run.isOpenIn(state)) {
-            return write(run.endIn(state, now), run.history(state), now);
+        nextStepAt = Alarm.NEVER;
+        if (run != null && run.isUnrecordedIn(state)) {
+            return write(run.recordEndIn(state, now), run.history(state), now);
         }
-        own = null;
+        localRun = null;
         isFresh = false;
         if (phase == Phase.DISPATCHED || timetable.isEmpty()) {
             return null;
@@ -148,8 +148,8 @@ final class JobWatch {
     }
 
     /** A run that was presumed crashed reclaims the job, unless another run has started. */
-    private @Nullable Effect sendHeartbeat(OwnRun run, JobState state, Now now) {
-        lookAt = now.nanos() + heartbeat;
+    private @Nullable Effect sendHeartbeat(LocalRun run, JobState state, Now now) {
+        nextStepAt = now.nanos() + heartbeat;
         if (run.sendsHeartbeats(now)
                 && run.claim.isSameAs(state.running() == null ? state.crashed() : state.running())) {
             return write(state.withRunning(run.claim), "", now);
@@ -164,7 +164,7 @@ final class JobWatch {
             // The claim was stored, but this instance did not receive the confirmation in time
             return write(lingering.withRunning(null), "", now);
         }
-        if (view.isSilentForALease()) {
+        if (view.isUnchangedForFullLease()) {
             log.warn(
                     "The instance {} stopped responding while running the job {}." + " The run counts as crashed.",
                     running.instance(),
@@ -174,7 +174,7 @@ final class JobWatch {
             lingering = lingering.withLingeringLock(now.time().plus(running.maximumHold()));
             return write(lingering.after(running, crash, settings), JobText.of(crash), now);
         }
-        lookAt = Math.min(now.nanos() + heartbeat, now.nanosAt(timetable.next(state, now)));
+        nextStepAt = Math.min(now.nanos() + heartbeat, now.nanosAt(timetable.next(state, now)));
         return null;
     }
 
@@ -182,12 +182,12 @@ final class JobWatch {
         Due due = due(state, now);
         if (due == null) {
             backoff.reset();
-            lookAt = now.nanosAt(timetable.next(state, now));
+            nextStepAt = now.nanosAt(timetable.next(state, now));
         } else if (now.nanos() < backoff.endsAt()) {
-            lookAt = Math.min(backoff.endsAt(), now.nanos() + heartbeat);
+            nextStepAt = Math.min(backoff.endsAt(), now.nanos() + heartbeat);
         } else {
             phase = Phase.DISPATCHED;
-            lookAt = Alarm.NEVER;
+            nextStepAt = Alarm.NEVER;
             return new Dispatch(timetable.dispatcher(due));
         }
         return null;
@@ -197,7 +197,7 @@ final class JobWatch {
         if (state.running() != null || timetable.isEmpty()) {
             return null;
         }
-        JobTick retry = isStoreAway ? null : state.retry(settings);
+        JobTick retry = isStoreUnavailable ? null : state.retry(settings);
         if (retry != null) {
             return new Due(Objects.requireNonNull(state.crashed()).schedule(), retry);
         }
@@ -213,32 +213,32 @@ final class JobWatch {
     /** Called when the store did not respond to a read or write. */
     @Nullable
     Effect unreachable(Now now) {
-        noteOutage(now);
+        recordOutage(now);
         if (phase != Phase.IDLE || !settings.firesWithoutStore() || timetable.isEmpty()) {
             return null;
         }
-        JobState known = own != null && own.isOpenIn(view.state()) ? own.endIn(view.state(), now) : view.state();
+        JobState known = localRun != null && localRun.isUnrecordedIn(view.state()) ? localRun.recordEndIn(view.state(), now) : view.state();
         Claim other = known.running();
         view.assume(
                 other == null
                         ? known
                         : known.after(other, other.run(other.startedAt(), Outcome.SKIPPED, null), settings));
-        long retryAt = lookAt;
+        long retryAt = nextStepAt;
         Effect dispatch = dispatchIfDue(view.state(), now);
-        lookAt = Math.min(lookAt, retryAt);
+        nextStepAt = Math.min(nextStepAt, retryAt);
         return dispatch;
     }
 
-    private void noteOutage(Now now) {
+    private void recordOutage(Now now) {
         view.unreachable();
         isFresh = false;
-        isStoreAway = true;
-        lookAt = now.nanos() + Math.min(LONGEST_OUTAGE_PAUSE, heartbeat / 3);
+        isStoreUnavailable = true;
+        nextStepAt = now.nanos() + Math.min(MAX_OUTAGE_PAUSE_NANOS, heartbeat / 3);
         if (phase == Phase.RUNNING || settings.firesWithoutStore()) {
             return;
         }
         Instant skipped = timetable.firstLostTick(view.state(), now);
-        timetable.missUntil(now.time().minus(GRACE));
+        timetable.markMissedUntil(now.time().minus(GRACE));
         if (!skipped.isAfter(now.time().minus(GRACE))) {
             log.warn(
                     "The job {} was skipped at {}: the store is not responding." + " Set catchUp to run such ticks later.",
@@ -266,7 +266,7 @@ final class JobWatch {
         }
         phase = Phase.CLAIMING;
         Claim claim = new Claim(owner, ++claims, due.schedule(), due.tick(), instance, now.time(), hold.maximum());
-        own = new OwnRun(claim, settings, hold, now);
+        localRun = new LocalRun(claim, settings, hold, now);
         return view.change(view.state().withRunning(claim), "", now);
     }
 
@@ -274,40 +274,40 @@ final class JobWatch {
      * Whether the last store call failed. If so, a claim fails without calling the store, which would block an
      * application thread.
      */
-    boolean isStoreAway() {
-        return isStoreAway;
+    boolean isStoreUnavailable() {
+        return isStoreUnavailable;
     }
 
     /** Returns the tick to run, or null if another instance claimed it first. */
     @Nullable
-    JobTick claimAnswered(Change change, boolean isWritten, Now now) {
+    JobTick onClaimResponse(Change change, boolean isWritten, Now now) {
         if (!isWritten) {
-            own = null;
+            localRun = null;
             dismiss(now);
             return null;
         }
         view.read(change.next(), now);
         isFresh = true;
-        lookAt = now.nanos() + heartbeat;
+        nextStepAt = now.nanos() + heartbeat;
         return begin();
     }
 
     /** Returns the tick to run without a claim, or null if the job has to wait for the store. */
     @Nullable
-    JobTick claimUnanswered(Now now) {
-        noteOutage(now);
+    JobTick onClaimFailure(Now now) {
+        recordOutage(now);
         if (!settings.firesWithoutStore()) {
-            own = null;
+            localRun = null;
             phase = Phase.IDLE;
             return null;
         }
-        timetable.missUntil(now.time());
-        view.assume(view.state().withRunning(Objects.requireNonNull(own).claim));
+        timetable.markMissedUntil(now.time());
+        view.assume(view.state().withRunning(Objects.requireNonNull(localRun).claim));
         return begin();
     }
 
     private JobTick begin() {
-        JobTick tick = Objects.requireNonNull(own).claim.tick();
+        JobTick tick = Objects.requireNonNull(localRun).claim.tick();
         phase = Phase.RUNNING;
         if (tick.cause() == JobTick.Cause.MANUAL && tick.attempt() == 1) {
             requestedAt = null;
@@ -327,7 +327,7 @@ final class JobWatch {
             log.warn("The job {} was not started on request: this instance is currently not running that job.", name);
             requestedAt = null;
         }
-        timetable.missUntil(now.time());
+        timetable.markMissedUntil(now.time());
         dismiss(now);
         if (reason == NotRun.DECLINED) {
             backoff.pause(timetable.next(view.state(), now), now);
@@ -346,22 +346,22 @@ final class JobWatch {
      * instance may be running the same tick.
      */
     void refused(Ending reason, @Nullable String storeWarning, Now now) {
-        OwnRun run = finish(now);
+        LocalRun run = finish(now);
         if (reason == NotRun.LOCK_BUSY && (storeWarning != null || run.isSkippedByBusyLock(view.state(), now))) {
             run.end(Outcome.SKIPPED, null, now);
             return;
         }
         if (reason != NotRun.LOCK_BUSY) {
-            timetable.missUntil(now.time().minus(GRACE));
+            timetable.markMissedUntil(now.time().minus(GRACE));
         }
         run.withdraw(reason);
         backoff.pause(timetable.next(view.state(), now), now);
     }
 
-    private OwnRun finish(Now now) {
+    private LocalRun finish(Now now) {
         phase = Phase.IDLE;
-        lookAt = now.nanos();
-        return Objects.requireNonNull(own);
+        nextStepAt = now.nanos();
+        return Objects.requireNonNull(localRun);
     }
 
     // ---- Operator actions
@@ -374,12 +374,12 @@ final class JobWatch {
     }
 
     /** Whether a local run is in progress or its end has not been stored yet. */
-    boolean hasOwnRun() {
-        return own != null;
+    boolean hasLocalRun() {
+        return localRun != null;
     }
 
     boolean isRemoved() {
-        return timetable.isEmpty() && own == null && phase == Phase.IDLE;
+        return timetable.isEmpty() && localRun == null && phase == Phase.IDLE;
     }
 
     /** Whether a call is waiting for a thread. */
@@ -388,7 +388,7 @@ final class JobWatch {
     }
 
     boolean hasUnwrittenEnd() {
-        return own != null && own.hasEnded();
+        return localRun != null && localRun.hasEnded();
     }
 
     JobState state() {

@@ -36,12 +36,12 @@ import org.slf4j.Logger;
 final class JobWorker {
 
     /** All jobs are read at least this often, which also corrects the estimate of the store's clock. */
-    private static final long REFRESH = Duration.ofMinutes(5).toNanos();
+    private static final long REFRESH_INTERVAL_NANOS = Duration.ofMinutes(5).toNanos();
 
     private static final Logger log = SanitizingLogger.named("io.coordination.job");
 
     /** A job in one round, with its claim count at the start of the round. */
-    private record Look(JobWatch job, long claims) {
+    private record DueJob(JobWatch job, long claims) {
 
         boolean isCurrent() {
             return job.claims() == claims;
@@ -124,16 +124,16 @@ final class JobWorker {
     private void round() {
         List<Runnable> calls = new ArrayList<>();
         try {
-            List<Look> due = locked(this::due);
-            List<Look> unread = locked(
-                    now -> due.stream().filter(look -> look.job.needsRead()).toList());
+            List<DueJob> due = locked(this::due);
+            List<DueJob> unread = locked(
+                    now -> due.stream().filter(dueJob -> dueJob.job.needsRead()).toList());
             if (unread.isEmpty() || read(unread, due, calls)) {
-                Map<Look, Change> changes = locked(now -> step(due, calls, now));
+                Map<DueJob, Change> changes = locked(now -> step(due, calls, now));
                 runAll(calls);
                 write(changes, calls);
             }
         } finally {
-            long pause = locked(now -> conclude(calls, now));
+            long pause = locked(now -> finishRound(calls, now));
             runAll(calls);
             if (pause <= 0) {
                 task.request();
@@ -148,60 +148,60 @@ final class JobWorker {
         calls.clear();
     }
 
-    private List<Look> due(Now now) {
+    private List<DueJob> due(Now now) {
         if (refreshAt <= now.nanos()) {
-            refreshAt = now.nanos() + REFRESH;
+            refreshAt = now.nanos() + REFRESH_INTERVAL_NANOS;
             jobs.values().forEach(job -> job.refresh(now));
         }
         // Each instance processes its jobs in its own random order, to reduce contention for the same job
-        return active().filter(job -> job.lookAt() <= now.nanos())
+        return active().filter(job -> job.nextStepAt() <= now.nanos())
                 .sorted(Comparator.comparing(job -> job.owner))
-                .map(job -> new Look(job, job.claims()))
+                .map(job -> new DueJob(job, job.claims()))
                 .toList();
     }
 
     private Stream<JobWatch> active() {
-        return jobs.values().stream().filter(job -> !isStopped || (job.hasOwnRun() && !givesUpEndOf(job)));
+        return jobs.values().stream().filter(job -> !isStopped || (job.hasLocalRun() && !abandonsEndOf(job)));
     }
 
-    private boolean givesUpEndOf(JobWatch job) {
-        return isClosed && job.hasUnwrittenEnd() && job.isStoreAway();
+    private boolean abandonsEndOf(JobWatch job) {
+        return isClosed && job.hasUnwrittenEnd() && job.isStoreUnavailable();
     }
 
     /** Returns whether the store responded. */
-    private boolean read(List<Look> unread, List<Look> due, List<Runnable> calls) {
+    private boolean read(List<DueJob> unread, List<DueJob> due, List<Runnable> calls) {
         long sentAt = time.nanos();
-        Rows answer;
+        Rows response;
         try {
-            answer = store().read(unread.stream().map(look -> look.job.name).toList());
+            response = store().read(unread.stream().map(dueJob -> dueJob.job.name).toList());
         } catch (RuntimeException failure) {
             failed(due, failure, calls);
             return false;
         }
         outage.succeeded();
         synchronized (this) {
-            clock.answered(answer.now(), sentAt, time.nanos());
+            clock.update(response.now(), sentAt, time.nanos());
             Now now = clock.at(time.nanos());
             unread.stream()
-                    .filter(Look::isCurrent)
-                    .forEach(look -> look.job.read(answer.rows().get(look.job.name), now));
+                    .filter(DueJob::isCurrent)
+                    .forEach(dueJob -> dueJob.job.read(response.rows().get(dueJob.job.name), now));
         }
         return true;
     }
 
-    private Map<Look, Change> step(List<Look> due, List<Runnable> calls, Now now) {
-        Map<Look, Change> changes = new LinkedHashMap<>();
-        for (Look look : due) {
-            Effect effect = look.isCurrent() && !look.job.needsRead() ? look.job.step(now) : null;
+    private Map<DueJob, Change> step(List<DueJob> due, List<Runnable> calls, Now now) {
+        Map<DueJob, Change> changes = new LinkedHashMap<>();
+        for (DueJob dueJob : due) {
+            Effect effect = dueJob.isCurrent() && !dueJob.job.needsRead() ? dueJob.job.step(now) : null;
             if (effect instanceof JobWatch.Write write) {
-                changes.put(look, write.change());
+                changes.put(dueJob, write.change());
             }
-            dispatch(look.job, effect, calls);
+            dispatch(dueJob.job, effect, calls);
         }
         return changes;
     }
 
-    private void write(Map<Look, Change> changes, List<Runnable> calls) {
+    private void write(Map<DueJob, Change> changes, List<Runnable> calls) {
         if (changes.isEmpty()) {
             return;
         }
@@ -214,21 +214,21 @@ final class JobWorker {
         }
         synchronized (this) {
             Now now = clock.at(time.nanos());
-            changes.forEach((look, change) -> {
-                if (look.isCurrent()) {
-                    look.job.written(change, written.contains(change.job()), now);
+            changes.forEach((dueJob, change) -> {
+                if (dueJob.isCurrent()) {
+                    dueJob.job.written(change, written.contains(change.job()), now);
                 }
             });
         }
     }
 
-    private void failed(Collection<Look> looks, RuntimeException failure, List<Runnable> calls) {
+    private void failed(Collection<DueJob> dueJobs, RuntimeException failure, List<Runnable> calls) {
         outage.failed(failure, time.nanos());
         synchronized (this) {
             Now now = clock.at(time.nanos());
-            looks.stream()
-                    .filter(Look::isCurrent)
-                    .forEach(look -> dispatch(look.job, look.job.unreachable(now), calls));
+            dueJobs.stream()
+                    .filter(DueJob::isCurrent)
+                    .forEach(dueJob -> dispatch(dueJob.job, dueJob.job.unreachable(now), calls));
         }
     }
 
@@ -241,14 +241,14 @@ final class JobWorker {
     }
 
     /** Returns the time until the next round. */
-    private long conclude(List<Runnable> calls, Now now) {
+    private long finishRound(List<Runnable> calls, Now now) {
         unwrittenEnds
                 .entrySet()
                 .removeIf(
-                        end -> (!end.getKey().hasUnwrittenEnd() || end.getKey().isStoreAway())
+                        end -> (!end.getKey().hasUnwrittenEnd() || end.getKey().isStoreUnavailable())
                                 && calls.add(() -> end.getValue().complete(null)));
         jobs.values().removeIf(JobWatch::isRemoved);
-        long next = active().mapToLong(JobWatch::lookAt).min().orElse(Alarm.NEVER);
+        long next = active().mapToLong(JobWatch::nextStepAt).min().orElse(Alarm.NEVER);
         if (!isStopped && !jobs.isEmpty()) {
             next = Math.min(next, refreshAt);
         }

@@ -66,11 +66,11 @@ public final class LocalJobStore implements JobStore {
         return select(histories, jobs);
     }
 
-    private <T> Map<String, T> select(Map<String, T> all, List<String> jobs) {
+    private <T> Map<String, T> select(Map<String, T> source, List<String> jobs) {
         Map<String, T> found = new HashMap<>();
         synchronized (rows) {
             for (String job : jobs) {
-                T value = all.get(job);
+                T value = source.get(job);
                 if (value != null) {
                     found.put(job, value);
                 }

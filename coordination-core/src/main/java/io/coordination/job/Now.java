@@ -12,22 +12,22 @@ import java.time.Instant;
  */
 record Now(long nanos, Instant time) {
 
-    private static final Duration FAR = Duration.ofDays(1);
+    private static final Duration MAX_TIMER_DELAY = Duration.ofDays(1);
 
     /** Converts a time to the monotonic clock. Times far in the future are capped, which is sufficient for timers. */
     long nanosAt(Instant later) {
-        return nanos + (later.isAfter(time.plus(FAR)) ? FAR : Duration.between(time, later)).toNanos();
+        return nanos + (later.isAfter(time.plus(MAX_TIMER_DELAY)) ? MAX_TIMER_DELAY : Duration.between(time, later)).toNanos();
     }
 
     Instant timeAt(long otherNanos) {
         return time.plusMillis((otherNanos - nanos) / 1_000_000);
     }
 
-    static Instant later(Instant one, Instant other) {
-        return one.isAfter(other) ? one : other;
+    static Instant later(Instant first, Instant second) {
+        return first.isAfter(second) ? first : second;
     }
 
-    static Instant earlier(Instant one, Instant other) {
-        return one.isBefore(other) ? one : other;
+    static Instant earlier(Instant first, Instant second) {
+        return first.isBefore(second) ? first : second;
     }
 }

@@ -38,7 +38,7 @@ public sealed interface Schedule {
     record FixedRate(Duration period) implements Schedule {
 
         public FixedRate {
-            period = checked("period", period);
+            period = requireValid("period", period);
         }
 
         @Override
@@ -51,7 +51,7 @@ public sealed interface Schedule {
     record FixedDelay(Duration delay) implements Schedule {
 
         public FixedDelay {
-            delay = checked("delay", delay);
+            delay = requireValid("delay", delay);
         }
 
         @Override
@@ -65,7 +65,7 @@ public sealed interface Schedule {
         return interval.compareTo(SHORTEST) >= 0 && interval.compareTo(LONGEST) <= 0;
     }
 
-    private static Duration checked(String name, Duration interval) {
+    private static Duration requireValid(String name, Duration interval) {
         if (!accepts(interval)) {
             throw new IllegalArgumentException(
                     "The " + name + " of a job must be from 1 ms to 365 days, but was " + interval + ".");

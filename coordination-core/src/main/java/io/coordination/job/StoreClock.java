@@ -25,7 +25,7 @@ final class StoreClock {
      * Adjusts the previous estimate only as far as this response requires, so that one slow response does not delay the
      * next tick.
      */
-    void answered(Instant storeTime, long sentAt, long receivedAt) {
+    void update(Instant storeTime, long sentAt, long receivedAt) {
         Instant earliest = storeTime.minusNanos(receivedAt);
         origin = isKnown ? Now.earlier(Now.later(origin, earliest), storeTime.minusNanos(sentAt)) : earliest;
         isKnown = true;

@@ -47,7 +47,7 @@ final class Timetable {
 
     private final int catchUp;
     private final List<Entry> entries = new ArrayList<>();
-    private final Set<String> storedOnce = new HashSet<>();
+    private final Set<String> everStored = new HashSet<>();
 
     /** Ticks up to this time were missed by this instance. */
     private Instant missedUntil = Instant.EPOCH;
@@ -96,7 +96,7 @@ final class Timetable {
         return entries.stream().filter(entry -> entry.id.equals(id)).findAny();
     }
 
-    void missUntil(Instant time) {
+    void markMissedUntil(Instant time) {
         missedUntil = Now.later(missedUntil, time);
     }
 
@@ -115,7 +115,7 @@ final class Timetable {
     }
 
     /** Before the first response from the store, ticks were marked as missed using a wall clock that may be ahead. */
-    void missNoneAfter(Instant time) {
+    void capMissedUntil(Instant time) {
         missedUntil = Now.earlier(missedUntil, time);
     }
 
@@ -136,10 +136,10 @@ final class Timetable {
                 .forEach(cursors::remove);
         for (Entry entry : entries) {
             if (cursors.containsKey(entry.id)) {
-                storedOnce.add(entry.id);
+                everStored.add(entry.id);
             } else if (entry.schedule instanceof Cron) {
                 // If the store has lost the cursor, earlier ticks may already have run
-                cursors.put(entry.id, storedOnce.contains(entry.id) ? now.time() : now.timeAt(entry.startsAt));
+                cursors.put(entry.id, everStored.contains(entry.id) ? now.time() : now.timeAt(entry.startsAt));
             }
         }
         return state.withCursors(cursors, state.lastCronTick().isAfter(limit) ? Instant.EPOCH : state.lastCronTick());
@@ -187,14 +187,14 @@ final class Timetable {
         Instant next = Instant.MAX;
         for (Entry entry : entries) {
             Ticks ticks = ticks(entry, state, now);
-            Instant own = ticks.firstAfter(now.time());
+            Instant entryNext = ticks.firstAfter(now.time());
             if (entry.startsAt > now.nanos()) {
-                own = Now.later(ticks.first(), now.timeAt(entry.startsAt).plusMillis(1));
+                entryNext = Now.later(ticks.first(), now.timeAt(entry.startsAt).plusMillis(1));
             } else if (entry.schedule instanceof FixedDelay delay
                     && !ticks.first().isAfter(now.time())) {
-                own = now.time().plus(delay.delay());
+                entryNext = now.time().plus(delay.delay());
             }
-            next = Now.earlier(next, own);
+            next = Now.earlier(next, entryNext);
         }
         return next;
     }

@@ -44,14 +44,14 @@ final class Attempt {
          * These steps kept running after the takeover, so their rollbacks must run again. The root comes first, even if
          * it needs no rollback.
          */
-        record Repeat(List<Late> steps) implements Closing {}
+        record Repeat(List<LateStep> steps) implements Closing {}
     }
 
     /**
      * @param usesAttemptId whether the step's body has read the attempt id, in which case its rollback cannot affect a
      *     later attempt
      */
-    record Late(Intent intent, String result, boolean needsRollback, boolean usesAttemptId) {}
+    record LateStep(Intent intent, String result, boolean needsRollback, boolean usesAttemptId) {}
 
     private static final class Step {
         final Intent intent;
@@ -71,7 +71,7 @@ final class Attempt {
 
     private final Map<String, Step> steps = new TreeMap<>();
     private Verdict verdict = Verdict.OPEN;
-    private @Nullable End sent;
+    private @Nullable End sentSuccess;
 
     Attempt(String id) {
         this.id = id;
@@ -100,7 +100,7 @@ final class Attempt {
     }
 
     /** Records that an intent is about to be written. */
-    void writes(Intent intent) {
+    void addIntent(Intent intent) {
         steps.putIfAbsent(intent.id(), new Step(intent));
     }
 
@@ -113,7 +113,7 @@ final class Attempt {
      * Records that an intent was committed, and returns whether the body may run. For a nested step, the root must have
      * been read after that commit.
      */
-    boolean begins(String stepId) {
+    boolean tryBegin(String stepId) {
         boolean mayRun = verdict == Verdict.OPEN;
         step(stepId).hasBegun |= mayRun;
         return mayRun;
@@ -146,14 +146,14 @@ final class Attempt {
     /**
      * Records that a success is about to be written. Returns false if it must not be written.
      *
-     * @param how {@link Verdict#IN_TRANSACTION} or {@link Verdict#UNANSWERED}
+     * @param pendingVerdict {@link Verdict#IN_TRANSACTION} or {@link Verdict#UNANSWERED}
      */
-    boolean sends(End success, Verdict how) {
+    boolean trySendSuccess(End success, Verdict pendingVerdict) {
         if (verdict != Verdict.OPEN) {
             return false;
         }
-        sent = success;
-        verdict = how;
+        sentSuccess = success;
+        verdict = pendingVerdict;
         return true;
     }
 
@@ -161,7 +161,7 @@ final class Attempt {
      * Records that the success was sent together with the commit and no response arrived, so the end of the transaction
      * cannot be awaited.
      */
-    void mayArriveLater() {
+    void markUnanswered() {
         if (verdict == Verdict.IN_TRANSACTION) {
             verdict = Verdict.UNANSWERED;
         }
@@ -203,7 +203,7 @@ final class Attempt {
     }
 
     /** Records that the executor wants to undo a step, so the step can no longer be kept. */
-    void lose(String stepId, String result) {
+    void markLost(String stepId, String result) {
         step(stepId).isLost = true;
         step(stepId).result = result;
     }
@@ -215,25 +215,25 @@ final class Attempt {
         return needsRollback(step(stepId)) && (verdict == Verdict.OPEN || verdict == Verdict.SUCCESS);
     }
 
-    void undone(String stepId) {
+    void markUndone(String stepId) {
         step(stepId).isUndone = true;
     }
 
     /** Whether {@link #close} depends on the root, which must then be read first. */
-    boolean closesAfterRead() {
+    boolean needsReadBeforeClose() {
         return !isDecided()
                 && (verdict != Verdict.OPEN || steps.values().stream().anyMatch(this::needsRollback));
     }
 
     /** Closes the attempt. Call this only when none of its bodies or rollbacks is still running in this process. */
     Closing close() {
-        List<Step> left = steps.values().stream().filter(this::needsRollback).toList();
+        List<Step> pendingRollbacks = steps.values().stream().filter(this::needsRollback).toList();
         if (verdict == Verdict.ABORTED) {
             return new Closing.Repeat(lateSteps());
         }
         boolean isInDoubt = verdict == Verdict.IN_TRANSACTION || verdict == Verdict.UNANSWERED;
-        if (isInDoubt || !left.isEmpty() && verdict != Verdict.FORGOTTEN) {
-            return new Closing.Release(left.stream()
+        if (isInDoubt || !pendingRollbacks.isEmpty() && verdict != Verdict.FORGOTTEN) {
+            return new Closing.Release(pendingRollbacks.stream()
                     .filter(step -> !step.result.isEmpty())
                     .map(step -> End.abort(step.intent.id(), step.result))
                     .toList());
@@ -241,17 +241,17 @@ final class Attempt {
         boolean keepsResults = steps.values().stream().anyMatch(step -> step.intent.hasId() && isKept(step));
         return new Closing.Write(steps.values().stream()
                 .map(step ->
-                        keepsResults ? Change.closing(step.intent, sent) : new Change(step.intent, Change.Kind.DELETE))
+                        keepsResults ? Change.closing(step.intent, sentSuccess) : new Change(step.intent, Change.Kind.DELETE))
                 .toList());
     }
 
-    private List<Late> lateSteps() {
+    private List<LateStep> lateSteps() {
         Predicate<Step> isLate = step -> needsRollback(step) && !step.hasEnded;
         return steps.values().stream().noneMatch(isLate)
                 ? List.of()
                 : steps.values().stream()
                         .filter(isLate.or(step -> step.intent.isRoot()))
-                        .map(step -> new Late(step.intent, step.result, isLate.test(step), step.usesAttemptId))
+                        .map(step -> new LateStep(step.intent, step.result, isLate.test(step), step.usesAttemptId))
                         .toList();
     }
 
@@ -260,7 +260,7 @@ final class Attempt {
     }
 
     private boolean isKept(Step step) {
-        return verdict == Verdict.SUCCESS && sent != null && sent.keeps(step.intent.id());
+        return verdict == Verdict.SUCCESS && sentSuccess != null && sentSuccess.keeps(step.intent.id());
     }
 
     private Step step(String stepId) {

@@ -25,7 +25,7 @@ final class AttemptLocks {
 
     private final DistributedLockManager manager;
     private final Definitions definitions;
-    private final List<Lease> kept = new CopyOnWriteArrayList<>();
+    private final List<Lease> retained = new CopyOnWriteArrayList<>();
 
     AttemptLocks(DistributedLockManager manager, Definitions definitions) {
         this.definitions = definitions;
@@ -35,15 +35,15 @@ final class AttemptLocks {
     /** Returns the locks of a step that is about to begin on the calling thread. */
     List<Resource> of(OperationContext step) {
         Set<Resource> locks = new LinkedHashSet<>();
-        step.lease().ifPresent(own -> own.byResource().values().forEach(each -> locks.add(each.resource())));
-        for (Lease around :
+        step.lease().ifPresent(stepLease -> stepLease.byResource().values().forEach(held -> locks.add(held.resource())));
+        for (Lease enclosing :
                 manager.current().map(lease -> lease.byResource().values()).orElse(List.of())) {
-            Resource lock = around.resource();
-            if (around.state() != LeaseState.RELEASED
+            Resource lock = enclosing.resource();
+            if (enclosing.state() != LeaseState.RELEASED
                     && !lock.name().equals(LEADERSHIP)
                     && locks.add(lock)
-                    && kept.stream().noneMatch(lease -> lease.resource().equals(lock))) {
-                kept.add(around.reenter());
+                    && retained.stream().noneMatch(lease -> lease.resource().equals(lock))) {
+                retained.add(enclosing.reenter());
             }
         }
         definitions.addLockNames(locks.stream().map(Resource::name).toList());
@@ -52,10 +52,10 @@ final class AttemptLocks {
 
     /** Runs a rollback under the retained locks. May be called on any thread. */
     void runUnder(Callable<?> rollback) throws Exception {
-        Rollbacks.runUnder(kept, rollback);
+        Rollbacks.runUnder(retained, rollback);
     }
 
     void release() {
-        Takeover.release(kept);
+        Takeover.release(retained);
     }
 }

@@ -52,11 +52,11 @@ record Definition(
     private String convert(String part, Supplier<String> writer) {
         try {
             return writer.get();
-        } catch (RuntimeException unfit) {
+        } catch (RuntimeException ex) {
             throw new DurableOperationException(
                     DurableOperationException.Reason.NOT_STORABLE,
-                    subject(part) + "must be readable from JSON as the declared types." + " Use records or plain values, such as ids. " + unfit.getMessage(),
-                    unfit);
+                    subject(part) + "must be readable from JSON as the declared types." + " Use records or plain values, such as ids. " + ex.getMessage(),
+                    ex);
         }
     }
 

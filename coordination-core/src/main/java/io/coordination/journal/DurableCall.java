@@ -25,8 +25,8 @@ final class DurableCall implements Journaled {
     private final InterceptedCall call;
     private final CallArguments arguments;
     private final Definition definition;
-    private final Parts parts;
-    private final Outermost outermost;
+    private final JournalComponents parts;
+    private final OutermostInterceptor outermost;
     private final boolean isRoot;
     private @Nullable Intent intent;
 
@@ -36,27 +36,27 @@ final class DurableCall implements Journaled {
     /** Whether that transaction failed, in which case its commit may still be in flight. */
     private boolean mayStillCommit;
 
-    private volatile Journal.@Nullable Transaction around;
+    private volatile Journal.@Nullable Transaction enclosingTransaction;
 
-    DurableCall(InterceptedCall call, CallArguments arguments, Parts parts) {
+    DurableCall(InterceptedCall call, CallArguments arguments, JournalComponents parts) {
         this.call = call;
         this.arguments = arguments;
         this.definition = arguments.definition();
         this.parts = parts;
         this.isRoot = call.outer() == null;
-        this.outermost = isRoot ? new Outermost(call, this::toJson, parts) : rootOf(call.outermost(), parts);
+        this.outermost = isRoot ? new OutermostInterceptor(call, this::toJson, parts) : rootOf(call.outermost(), parts);
     }
 
-    private static Outermost rootOf(InterceptedCall root, Parts parts) {
-        OperationInterceptor present = root.interceptor();
-        if (present == null) {
-            Outermost created = new Outermost(root, result -> "", parts);
-            present = root.interceptIfAbsent(created);
-            if (!present.equals(created)) {
+    private static OutermostInterceptor rootOf(InterceptedCall root, JournalComponents parts) {
+        OperationInterceptor existing = root.interceptor();
+        if (existing == null) {
+            OutermostInterceptor created = new OutermostInterceptor(root, result -> "", parts);
+            existing = root.interceptIfAbsent(created);
+            if (!existing.equals(created)) {
                 parts.owner().leave(created.attempt().id);
             }
         }
-        return present instanceof DurableCall durable ? durable.outermost : (Outermost) present;
+        return existing instanceof DurableCall durable ? durable.outermost : (OutermostInterceptor) existing;
     }
 
     @Override
@@ -69,7 +69,7 @@ final class DurableCall implements Journaled {
     }
 
     private boolean hasBegun() {
-        return intent != null && attempt().ask(state -> state.hasBegun(intent().id()));
+        return intent != null && attempt().queryState(state -> state.hasBegun(intent().id()));
     }
 
     @Override
@@ -83,7 +83,7 @@ final class DurableCall implements Journaled {
                 outermost.beginAsPlainRoot();
             }
             intent = newIntent();
-            stored = new Duplicates(call, definition, attempt(), parts).begin(intent);
+            stored = new DuplicateHandler(call, definition, attempt(), parts).begin(intent);
         } catch (OperationRejectedException | CancellationException | LeaseLostException refused) {
             throw refused;
         } catch (RuntimeException failure) {
@@ -113,9 +113,9 @@ final class DurableCall implements Journaled {
     }
 
     private boolean hasSucceeded() {
-        Journal.Transaction transaction = around;
-        for (InterceptedCall at = call; at != null && at.outer() != null; at = at.outer()) {
-            if (!at.hasSucceeded()) {
+        Journal.Transaction transaction = enclosingTransaction;
+        for (InterceptedCall current = call; current != null && current.outer() != null; current = current.outer()) {
+            if (!current.hasSucceeded()) {
                 return false;
             }
         }
@@ -152,9 +152,9 @@ final class DurableCall implements Journaled {
             return result;
         }
         try {
-            around = call.isAsync() ? null : parts.journal().transaction();
+            enclosingTransaction = call.isAsync() ? null : parts.journal().transaction();
             // Commit separately: in an enclosing transaction, a crash would lose the result that the rollback needs
-            if (own == null || own.isOver() && !own.isCommitted()) {
+            if (own == null || own.isCompleting() && !own.isCommitted()) {
                 End end = parts.journal().end(End.success(intent().id(), toJson(result.value())));
                 if (end == null || !end.isSuccess()) {
                     throw aborted();
@@ -162,7 +162,7 @@ final class DurableCall implements Journaled {
             }
             // After a pause longer than the retention period, the step's abort record has been deleted
             attempt().ensureNotAborted();
-            attempt().tell(state -> state.ended(intent().id()));
+            attempt().updateState(state -> state.ended(intent().id()));
             return result;
         } catch (Error failure) {
             return new Result(result.value(), failure);
@@ -176,7 +176,7 @@ final class DurableCall implements Journaled {
 
     private DurableOperationException aborted() {
         attempt().readRoot();
-        return attempt().refusal(null);
+        return attempt().notCommittedError(null);
     }
 
     @Override
@@ -187,42 +187,42 @@ final class DurableCall implements Journaled {
         String id = intent().id();
         RunningAttempt attempt = attempt();
         String result = resultForRecovery(context.result());
-        attempt.tell(state -> state.lose(id, result));
+        attempt.updateState(state -> state.markLost(id, result));
         if (intent().hasRollback()) {
             try {
                 if (mayStillCommit && parts.journal().isEnding(id)) {
                     throw new IllegalStateException("The transaction of the step has not ended in the database.");
                 }
-                attempt.learnVerdict();
+                attempt.resolveVerdict();
             } catch (RuntimeException failure) {
                 throw new DurableOperationException(
                         DurableOperationException.Reason.JOURNAL_UNAVAILABLE,
                         "The rollback of " + call.id() + " waits for the journal. It runs as soon as the journal confirms that the" + " operation has not succeeded.",
                         failure);
             }
-            if (!attempt.ask(state -> state.mayUndo(id))) {
+            if (!attempt.queryState(state -> state.mayUndo(id))) {
                 return;
             }
             run(rollback, context);
         }
-        attempt.tell(state -> state.undone(id));
-        if (attempt.ask(Attempt::hasNestedSteps)) {
+        attempt.updateState(state -> state.markUndone(id));
+        if (attempt.queryState(Attempt::hasNestedSteps)) {
             markUndone();
         }
     }
 
-    private void run(Rollback rollback, RollbackContext given) throws Exception {
+    private void run(Rollback rollback, RollbackContext original) throws Exception {
         RollbackContext context = new RollbackContext(
-                given.id(),
-                given.name(),
-                given.reason(),
-                given.body(),
-                given.cause(),
-                given.result(),
-                given.attempt(),
-                given.lease(),
+                original.id(),
+                original.name(),
+                original.reason(),
+                original.body(),
+                original.cause(),
+                original.result(),
+                original.attempt(),
+                original.lease(),
                 intent().attemptId());
-        RollbackWatch watch = new RollbackWatch(
+        RollbackWatchdog watch = new RollbackWatchdog(
                 parts.context(),
                 parts.owner(),
                 intent(),
@@ -244,8 +244,8 @@ final class DurableCall implements Journaled {
     private String resultForRecovery(@Nullable Object result) {
         try {
             return intent().hasRollback() ? definition.writeResult(result) : "";
-        } catch (DurableOperationException unfit) {
-            log.debug("A later rollback of {} will not receive the result", call.id(), unfit);
+        } catch (DurableOperationException ex) {
+            log.debug("A later rollback of {} will not receive the result", call.id(), ex);
             return "";
         }
     }
@@ -278,7 +278,7 @@ final class DurableCall implements Journaled {
 
     @Override
     public String attemptId() {
-        attempt().tell(state -> state.usesAttemptId(intent().id()));
+        attempt().updateState(state -> state.usesAttemptId(intent().id()));
         return intent().attemptId();
     }
 }

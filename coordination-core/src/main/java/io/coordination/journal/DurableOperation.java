@@ -23,9 +23,9 @@ public final class DurableOperation<A extends @Nullable Object, R extends @Nulla
 
     private final Definition definition;
     private final Function<A, List<@Nullable Object>> toArguments;
-    private final Parts parts;
+    private final JournalComponents parts;
 
-    DurableOperation(Definition definition, Function<A, List<@Nullable Object>> toArguments, Parts parts) {
+    DurableOperation(Definition definition, Function<A, List<@Nullable Object>> toArguments, JournalComponents parts) {
         this.definition = definition;
         this.toArguments = toArguments;
         this.parts = parts;
@@ -53,20 +53,20 @@ public final class DurableOperation<A extends @Nullable Object, R extends @Nulla
         CallArguments stored;
         try {
             stored = CallArguments.of(definition, arguments, operation.id() != null);
-        } catch (DurableOperationException unfit) {
+        } catch (DurableOperationException ex) {
             parts.owner().refused.increment();
-            throw unfit;
+            throw ex;
         }
         // Always attach a rollback, so that the executor keeps the lease and notifies the journal if the step is
         // discarded
-        return operation.withInterceptor(new Calls(stored, parts)).withRollback(context -> {
+        return operation.withInterceptor(new InterceptorFactory(stored, parts)).withRollback(context -> {
             if (rollback != null) {
                 rollback.undo(arguments, context);
             }
         });
     }
 
-    private record Calls(CallArguments arguments, Parts parts) implements OperationInterceptor.Factory {
+    private record InterceptorFactory(CallArguments arguments, JournalComponents parts) implements OperationInterceptor.Factory {
 
         @Override
         public OperationInterceptor create(InterceptedCall call) {
@@ -75,7 +75,7 @@ public final class DurableOperation<A extends @Nullable Object, R extends @Nulla
 
         @Override
         public boolean mayJoin(OperationInterceptor.Factory other) {
-            return other instanceof Calls calls
+            return other instanceof InterceptorFactory calls
                     && calls.arguments
                             .fingerprint()
                             .get()
@@ -92,11 +92,11 @@ public final class DurableOperation<A extends @Nullable Object, R extends @Nulla
          * owner's lease in the journal.
          */
         @Override
-        public LockOptions lockOptions(LockOptions given) {
+        public LockOptions lockOptions(LockOptions configured) {
             Duration lease = parts.context().settings().lease();
             boolean isDefault =
-                    given.renew() && given.lease().equals(LockOptions.defaults().lease());
-            return isDefault && lease.compareTo(given.lease()) < 0 ? given.withLease(lease) : given;
+                    configured.renew() && configured.lease().equals(LockOptions.defaults().lease());
+            return isDefault && lease.compareTo(configured.lease()) < 0 ? configured.withLease(lease) : configured;
         }
     }
 }

@@ -20,12 +20,12 @@ public final class DurableOperationBuilder<A extends @Nullable Object, R extends
     private final String name;
     private final Arguments<A> arguments;
     private final Type resultType;
-    private final Parts parts;
+    private final JournalComponents parts;
     private List<String> formerNames = List.of();
     private List<String> lockNames = List.of();
     private @Nullable DurableRollback<List<@Nullable Object>> rollback;
 
-    DurableOperationBuilder(String name, Arguments<A> arguments, Type resultType, Parts parts) {
+    DurableOperationBuilder(String name, Arguments<A> arguments, Type resultType, JournalComponents parts) {
         this.name = requireName(name);
         this.arguments = arguments;
         this.resultType = resultType == void.class ? Void.class : resultType;

@@ -44,8 +44,8 @@ public final class DurableOperationException extends CoordinationException {
     }
 
     static DurableOperationException unavailable(String consequence, RuntimeException failure) {
-        return failure instanceof DurableOperationException known
-                ? known
+        return failure instanceof DurableOperationException existing
+                ? existing
                 : new DurableOperationException(
                         Reason.JOURNAL_UNAVAILABLE,
                         consequence + " because the journal of durable operations is unavailable." + " See the cause for details, and retry when the journal is available.",

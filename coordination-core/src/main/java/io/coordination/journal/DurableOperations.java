@@ -30,9 +30,9 @@ import org.slf4j.Logger;
 public final class DurableOperations implements AutoCloseable {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.operation");
-    private static final Pattern ATTEMPT = Pattern.compile("[0-9a-f]{32}");
+    private static final Pattern ATTEMPT_ID = Pattern.compile("[0-9a-f]{32}");
 
-    private final Parts parts;
+    private final JournalComponents parts;
     private final LockGuard guard;
 
     public DurableOperations(JournalContext context) {
@@ -40,7 +40,7 @@ public final class DurableOperations implements AutoCloseable {
         Definitions definitions = new Definitions();
         Takeover takeover = new Takeover(context, owner, definitions);
         Recovery recovery = new Recovery(context, owner, definitions, takeover);
-        parts = new Parts(context, owner, definitions, new Closings(context, owner, recovery::poll), recovery);
+        parts = new JournalComponents(context, owner, definitions, new AttemptCloser(context, owner, recovery::poll), recovery);
         guard = new LockGuard(parts, takeover);
     }
 
@@ -177,7 +177,7 @@ public final class DurableOperations implements AutoCloseable {
     }
 
     private @Nullable StoredAttempt findStuck(String id) {
-        if (!isInUse() || !ATTEMPT.matcher(id).matches()) {
+        if (!isInUse() || !ATTEMPT_ID.matcher(id).matches()) {
             return null;
         }
         StoredAttempt attempt = parts.context().read(id);

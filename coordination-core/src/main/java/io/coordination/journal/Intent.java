@@ -50,13 +50,13 @@ public record Intent(
     }
 
     /** Returns a copy for use in another attempt. */
-    Intent copy(String newId, boolean takesId, boolean needsRollback) {
+    Intent copy(String newId, boolean claimsId, boolean needsRollback) {
         return new Intent(
                 newId,
                 attemptId,
                 name,
                 operationId,
-                takesId,
+                claimsId,
                 key,
                 locks,
                 arguments,

@@ -36,10 +36,10 @@ public interface Journal {
          * Sends an end together with the commit, if this transaction supports that. The commit fails if the step
          * already has an end.
          *
-         * @param sent receives the result of the commit, unless the transaction is rolled back first
+         * @param onCommitResult receives the result of the commit, unless the transaction is rolled back first
          * @return false if {@link #end} must be used instead
          */
-        default boolean endWithCommit(End end, Consumer<Commit> sent) {
+        default boolean endWithCommit(End end, Consumer<Commit> onCommitResult) {
             return false;
         }
 
@@ -56,7 +56,7 @@ public interface Journal {
          */
         void beforeCommit(Runnable check);
 
-        boolean isOver();
+        boolean isCompleting();
 
         /**
          * {@return whether the work so far is known to be committed} A result of false does not prove that it was not

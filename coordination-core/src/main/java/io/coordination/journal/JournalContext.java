@@ -38,12 +38,12 @@ public record JournalContext(
     }
 
     /** Runs a task on a worker after the given delay. */
-    Scheduler.Scheduled after(Duration pause, Runnable task) {
-        return scheduler.at(time.nanos() + pause.toNanos(), () -> workers.execute(task));
+    Scheduler.Scheduled after(Duration delay, Runnable task) {
+        return scheduler.at(time.nanos() + delay.toNanos(), () -> workers.execute(task));
     }
 
-    void sleep(Duration pause) throws InterruptedException {
-        Object unused = new CountDownLatch(1).await(pause.toNanos(), TimeUnit.NANOSECONDS);
+    void sleep(Duration delay) throws InterruptedException {
+        Object unused = new CountDownLatch(1).await(delay.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     StoredAttempt read(String attempt) {

@@ -19,13 +19,13 @@ public record JournalSettings(
         Duration retryBackoff,
         Duration maximumRetryBackoff) {
 
-    private static final int LARGEST_SIZE = 1 << 20;
+    private static final int SIZE_LIMIT = 1 << 20;
     private static final int MAXIMUM_DOUBLINGS = 30;
 
     public JournalSettings {
         requireBetween("The lease", lease, Duration.ofMillis(100), Duration.ofHours(1));
         requireBetween("The retention", retention, Duration.ZERO, Duration.ofDays(3_650));
-        requireBetween("The maximum size in bytes", maximumSize, 1, LARGEST_SIZE);
+        requireBetween("The maximum size in bytes", maximumSize, 1, SIZE_LIMIT);
         requireBetween("The recovery concurrency", recoveryConcurrency, 1, 1_000);
         requireBetween("The retry backoff", retryBackoff, Duration.ofMillis(1), Duration.ofDays(1));
         requireBetween("The maximum retry backoff", maximumRetryBackoff, Duration.ofMillis(1), Duration.ofDays(1));
@@ -44,7 +44,7 @@ public record JournalSettings(
 
     /** Returns the delay after the given number of tries. */
     Duration backoff(int tries) {
-        Duration pause = retryBackoff.multipliedBy(1L << Math.min(Math.max(0, tries - 1), MAXIMUM_DOUBLINGS));
-        return pause.compareTo(maximumRetryBackoff) < 0 ? pause : maximumRetryBackoff;
+        Duration delay = retryBackoff.multipliedBy(1L << Math.min(Math.max(0, tries - 1), MAXIMUM_DOUBLINGS));
+        return delay.compareTo(maximumRetryBackoff) < 0 ? delay : maximumRetryBackoff;
     }
 }

@@ -16,10 +16,10 @@ record LateSteps(JournalContext context, Owner owner) {
     private static final Logger log = SanitizingLogger.named("io.coordination.operation");
 
     /** Returns false if it must be called again later. */
-    boolean write(RunningAttempt late, List<Attempt.Late> steps) {
+    boolean write(RunningAttempt lateAttempt, List<Attempt.LateStep> steps) {
         boolean needsIds = steps.stream().anyMatch(step -> step.intent().hasId())
                 && steps.stream().anyMatch(step -> step.needsRollback() && !step.usesAttemptId());
-        if (needsIds && context.read(late.id).isOpen()) {
+        if (needsIds && context.read(lateAttempt.id).isOpen()) {
             // The original attempt still owns the operation ids
             return false;
         }
@@ -34,7 +34,7 @@ record LateSteps(JournalContext context, Owner owner) {
                 return false;
             }
             owner.release(rootId, aborts, "");
-            log.info("The operation {} kept running after it was taken over, and will be undone again.", late.operationId());
+            log.info("The operation {} kept running after it was taken over, and will be undone again.", lateAttempt.operationId());
             return true;
         } finally {
             owner.leave(attempt);
@@ -42,12 +42,12 @@ record LateSteps(JournalContext context, Owner owner) {
     }
 
     /** Returns the results of the copies, or null if an earlier copy still owns an id. */
-    private @Nullable List<End> copy(List<Attempt.Late> steps, String attempt, boolean needsIds) {
+    private @Nullable List<End> copy(List<Attempt.LateStep> steps, String attempt, boolean needsIds) {
         Journal journal = context.journal().get();
         List<End> aborts = new ArrayList<>();
         boolean isCalledAgain = false;
         for (int position = 0; position < steps.size(); position++) {
-            Attempt.Late step = steps.get(position);
+            Attempt.LateStep step = steps.get(position);
             String id = Intent.idOf(attempt, position);
             boolean isWritten = false;
             if (needsIds && step.intent().hasId() && !isCalledAgain) {
@@ -59,10 +59,10 @@ record LateSteps(JournalContext context, Owner owner) {
                 isCalledAgain = !isWritten;
             }
             if (!isWritten) {
-                boolean isLeftOut = step.needsRollback() && isCalledAgain && !step.usesAttemptId();
-                journal.begin(step.intent().copy(id, false, step.needsRollback() && !isLeftOut), owner.id);
-                if (isLeftOut) {
-                    warnOfLateEffect(step.intent());
+                boolean isSkipped = step.needsRollback() && isCalledAgain && !step.usesAttemptId();
+                journal.begin(step.intent().copy(id, false, step.needsRollback() && !isSkipped), owner.id);
+                if (isSkipped) {
+                    warnAboutLateEffect(step.intent());
                 }
             }
             if (!step.result().isEmpty()) {
@@ -77,7 +77,7 @@ record LateSteps(JournalContext context, Owner owner) {
         return step != null && !step.intent().attemptId().equals(intent.attemptId());
     }
 
-    private static void warnOfLateEffect(Intent step) {
+    private static void warnAboutLateEffect(Intent step) {
         log.warn(
                 "The operation {} kept running after it was undone, and has since been called again." + " Its rollback does not run again, because it would undo the later call." + " Check for a late effect, and pass OperationContext.attemptId() to remote systems.",
                 step.operationId());

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Undoes the open attempts of earlier holders before the next holder of a lock begins its work. */
-record LockGuard(Parts parts, Takeover takeover) implements LeaseGuard {
+record LockGuard(JournalComponents parts, Takeover takeover) implements LeaseGuard {
 
     @Override
     public boolean guards(String name) {
@@ -43,20 +43,20 @@ record LockGuard(Parts parts, Takeover takeover) implements LeaseGuard {
         CompletableFuture<Boolean> result = new CompletableFuture<>();
         Scheduler.Scheduled timeout = parts.context()
                 .after(
-                        Recovery.CALLERS_WAIT,
+                        Recovery.CALLER_TIMEOUT,
                         () -> refuse(
                                 result,
                                 Takeover.unfinished(lock, "of its last holder", "The rollback is still running.")));
         parts.context().workers().execute(() -> {
             try {
-                Takeover.Unfinished left = undoAllUnder(leases, caller);
-                if (left == null) {
+                Takeover.Unfinished unfinished = undoAllUnder(leases, caller);
+                if (unfinished == null) {
                     result.complete(true);
                 } else {
-                    refuse(result, Takeover.unfinished(lock, left.operationId(), left.problem()));
+                    refuse(result, Takeover.unfinished(lock, unfinished.operationId(), unfinished.problem()));
                 }
-            } catch (LeaseLostException | CancellationException ended) {
-                result.completeExceptionally(ended);
+            } catch (LeaseLostException | CancellationException ex) {
+                result.completeExceptionally(ex);
             } catch (Exception | Error failure) {
                 RuntimeException cause =
                         failure instanceof RuntimeException unchecked ? unchecked : new IllegalStateException(failure);
@@ -70,8 +70,8 @@ record LockGuard(Parts parts, Takeover takeover) implements LeaseGuard {
 
     private Takeover.@Nullable Unfinished undoAllUnder(List<Lease> leases, @Nullable OperationContext caller)
             throws Exception {
-        Set<String> own = attemptOf(caller);
-        if (takeover.attemptsUnder(leases.stream().map(Lease::resource).toList(), own)
+        Set<String> ownAttempts = attemptOf(caller);
+        if (takeover.attemptsUnder(leases.stream().map(Lease::resource).toList(), ownAttempts)
                 .isEmpty()) {
             return null;
         }
@@ -79,7 +79,7 @@ record LockGuard(Parts parts, Takeover takeover) implements LeaseGuard {
         Map<Resource, Lease> held = new LinkedHashMap<>();
         try {
             leases.forEach(lease -> held.put(lease.resource(), lease.reenter()));
-            return Recovery.inTurnOf(caller, () -> takeover.undoAllUnder(held, own));
+            return Recovery.inTurnOf(caller, () -> takeover.undoAllUnder(held, ownAttempts));
         } finally {
             Takeover.release(held.values());
         }

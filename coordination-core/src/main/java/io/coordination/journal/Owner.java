@@ -43,12 +43,12 @@ final class Owner {
     private final OwnerLease lease;
     private final SerialTask heartbeat;
     private final AtomicLong attempts = new AtomicLong();
-    private final Map<String, CompletableFuture<Boolean>> atWork = new ConcurrentHashMap<>();
+    private final Map<String, CompletableFuture<Boolean>> activeAttempts = new ConcurrentHashMap<>();
 
     Owner(JournalContext context) {
         this.context = context;
         this.lease = new OwnerLease(context.settings().lease());
-        this.heartbeat = context.task("The lease of durable operations", this::beat);
+        this.heartbeat = context.task("The lease of durable operations", this::sendHeartbeat);
     }
 
     void start() {
@@ -59,13 +59,13 @@ final class Owner {
         Object unused = heartbeat.stop();
     }
 
-    private void beat() {
+    private void sendHeartbeat() {
         heartbeat.requestAfter(context.settings().pollInterval());
         renew();
     }
 
     private void renew() {
-        Moment sent = context.time().now();
+        Moment sentAt = context.time().now();
         try {
             context.journal().get().renew(id, context.settings().lease());
         } catch (RuntimeException failure) {
@@ -76,7 +76,7 @@ final class Owner {
         }
         Moment now = context.time().now();
         synchronized (lease) {
-            lease.renewed(sent, now);
+            lease.renewed(sentAt, now);
         }
     }
 
@@ -109,7 +109,7 @@ final class Owner {
     boolean mayTakeOver(String attempt, String owner) {
         Moment now = context.time().now();
         synchronized (lease) {
-            return !atWork.containsKey(attempt) && (owner.isEmpty() || owner.equals(id) || lease.maySuspectOthers(now));
+            return !activeAttempts.containsKey(attempt) && (owner.isEmpty() || owner.equals(id) || lease.maySuspectOthers(now));
         }
     }
 
@@ -133,13 +133,13 @@ final class Owner {
 
     /** Returns false if this process is already working on the attempt. */
     boolean enter(String attempt) {
-        return atWork.putIfAbsent(attempt, new CompletableFuture<>()) == null;
+        return activeAttempts.putIfAbsent(attempt, new CompletableFuture<>()) == null;
     }
 
     void leave(String attempt) {
-        CompletableFuture<Boolean> left = atWork.remove(attempt);
-        if (left != null) {
-            left.complete(true);
+        CompletableFuture<Boolean> completion = activeAttempts.remove(attempt);
+        if (completion != null) {
+            completion.complete(true);
         }
     }
 
@@ -149,10 +149,10 @@ final class Owner {
     }
 
     /** Marks an attempt as stuck while its rollback is still running in this process. */
-    void reportHanging(String rootId, Progress own, String problem) {
+    void reportHanging(String rootId, Progress progress, String problem) {
         log.warn("{} Its operation is stuck until the rollback ends.", problem);
         try {
-            boolean unused = context.journal().get().replace(rootId, own, own.delayed(problem, Duration.ZERO));
+            boolean unused = context.journal().get().replace(rootId, progress, progress.delayed(problem, Duration.ZERO));
         } catch (RuntimeException failure) {
             log.debug("Failed to record the hanging rollback in the journal", failure);
         }
@@ -168,21 +168,21 @@ final class Owner {
         Progress running = running();
         Progress released = problem.isEmpty()
                 ? running.released("", Duration.ZERO)
-                : running.counted().released(problem, context.settings().backoff(1));
+                : running.withTryCounted().released(problem, context.settings().backoff(1));
         boolean unused = journal.replace(rootId, running, released);
     }
 
     /** Waits until this process is no longer working on an attempt. Returns false on timeout. */
-    boolean awaitLeft(String attempt, Duration timeout) throws InterruptedException {
-        CompletableFuture<Boolean> left = atWork.get(attempt);
+    boolean awaitInactive(String attempt, Duration timeout) throws InterruptedException {
+        CompletableFuture<Boolean> completion = activeAttempts.get(attempt);
         try {
-            return left == null || left.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
-        } catch (ExecutionException | TimeoutException stillAtWork) {
+            return completion == null || completion.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (ExecutionException | TimeoutException stillActive) {
             return false;
         }
     }
 
-    Set<String> attemptsAtWork() {
-        return Set.copyOf(atWork.keySet());
+    Set<String> activeAttemptIds() {
+        return Set.copyOf(activeAttempts.keySet());
     }
 }

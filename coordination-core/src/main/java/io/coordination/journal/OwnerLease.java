@@ -24,15 +24,15 @@ final class OwnerLease {
         this.length = length.toNanos();
     }
 
-    void renewed(Moment sent, Moment now) {
+    void renewed(Moment sentAt, Moment now) {
         if (!isHeld(now)) {
             period++;
         }
         if (steadySince == null || !wasRenewedWithin(length / 2, now)) {
             steadySince = now;
         }
-        if (renewedFrom == null || sent.nanos() > renewedFrom.nanos()) {
-            renewedFrom = sent;
+        if (renewedFrom == null || sentAt.nanos() > renewedFrom.nanos()) {
+            renewedFrom = sentAt;
         }
     }
 

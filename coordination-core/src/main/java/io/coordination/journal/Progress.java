@@ -35,16 +35,16 @@ public record Progress(State state, String owner, int tries, int crashes, String
     }
 
     /** Releases the attempt, so that any instance may retry after the delay. */
-    Progress released(String reason, Duration pause) {
-        return new Progress(State.OPEN, "", tries, 0, reason, pause);
+    Progress released(String reason, Duration delay) {
+        return new Progress(State.OPEN, "", tries, 0, reason, delay);
     }
 
     /** Delays the next try without changing the owner. */
-    Progress delayed(String reason, Duration pause) {
-        return new Progress(state, owner, tries, crashes, reason, pause);
+    Progress delayed(String reason, Duration delay) {
+        return new Progress(state, owner, tries, crashes, reason, delay);
     }
 
-    Progress counted() {
+    Progress withTryCounted() {
         return new Progress(state, owner, tries + 1, crashes, problem, dueIn);
     }
 

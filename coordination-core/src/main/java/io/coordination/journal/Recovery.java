@@ -37,7 +37,7 @@ final class Recovery {
     private static final int UNKNOWN_PAGE_SIZE = 20;
 
     /** The maximum time that a caller waits for the rollbacks of other operations. */
-    static final Duration CALLERS_WAIT = Duration.ofSeconds(30);
+    static final Duration CALLER_TIMEOUT = Duration.ofSeconds(30);
 
     private static final Duration SURVEY_LIFETIME = Duration.ofMinutes(2);
 
@@ -45,9 +45,9 @@ final class Recovery {
     private final Owner owner;
     private final Definitions definitions;
     private final Takeover takeover;
-    private final SerialTask surveying;
-    private final SerialTask scanning;
-    private final SerialTask cleaning;
+    private final SerialTask surveyTask;
+    private final SerialTask scanTask;
+    private final SerialTask cleanupTask;
     private final Semaphore slots;
     private final Set<String> started = ConcurrentHashMap.newKeySet();
     private volatile boolean isRunning;
@@ -62,9 +62,9 @@ final class Recovery {
         this.definitions = definitions;
         this.takeover = takeover;
         this.slots = new Semaphore(context.settings().recoveryConcurrency());
-        this.surveying = context.task("The survey of durable operations", this::survey);
-        this.scanning = context.task("The recovery of durable operations", this::scan);
-        this.cleaning = context.task("The retention of durable operations", this::cleanUp);
+        this.surveyTask = context.task("The survey of durable operations", this::survey);
+        this.scanTask = context.task("The recovery of durable operations", this::scan);
+        this.cleanupTask = context.task("The retention of durable operations", this::cleanUp);
     }
 
     void start() {
@@ -80,9 +80,9 @@ final class Recovery {
     void poll() {
         if (isRunning && !definitions.isEmpty()) {
             owner.start();
-            surveying.request();
-            scanning.request();
-            cleaning.requestAfter(context.settings().pollInterval());
+            surveyTask.request();
+            scanTask.request();
+            cleanupTask.requestAfter(context.settings().pollInterval());
         }
     }
 
@@ -92,10 +92,10 @@ final class Recovery {
 
     /** With a long lease, polls are further apart than the lifetime of a survey. */
     boolean isSurveyCurrent() {
-        Long at = surveyedAtNanos;
+        Long surveyedAt = surveyedAtNanos;
         long lifetime =
                 Math.max(SURVEY_LIFETIME.toNanos(), context.settings().lease().toNanos());
-        return at != null && context.time().nanos() - at <= lifetime;
+        return surveyedAt != null && context.time().nanos() - surveyedAt <= lifetime;
     }
 
     /**
@@ -108,7 +108,7 @@ final class Recovery {
 
     private void survey() {
         if (isRunning) {
-            surveying.requestAfter(context.settings().pollInterval());
+            surveyTask.requestAfter(context.settings().pollInterval());
             try {
                 survey = context.journal().get().survey();
                 surveyedAtNanos = context.time().nanos();
@@ -122,14 +122,14 @@ final class Recovery {
     private void cleanUp() {
         if (isRunning) {
             boolean hasMore = context.journal().get().cleanUp();
-            cleaning.requestAfter(
+            cleanupTask.requestAfter(
                     hasMore ? Duration.ZERO : context.settings().lease().dividedBy(2));
         }
     }
 
     private void scan() {
         if (isRunning) {
-            scanning.requestAfter(context.settings().pollInterval());
+            scanTask.requestAfter(context.settings().pollInterval());
             String last = "";
             do {
                 last = scanPage(Progress.State.OPEN, last, PAGE_SIZE);
@@ -141,21 +141,21 @@ final class Recovery {
     /** Returns the cursor for the next page, or an empty string after the last page. */
     private String scanPage(Progress.State state, String after, int size) {
         // An attempt that ends during the query is not an orphan
-        Set<String> own = owner.attemptsAtWork();
-        Map<String, String> page = context.journal().get().due(state, owner.id, after, size + own.size());
+        Set<String> activeAttempts = owner.activeAttemptIds();
+        Map<String, String> page = context.journal().get().due(state, owner.id, after, size + activeAttempts.size());
         String last = "";
         for (Map.Entry<String, String> root : page.entrySet()) {
             last = root.getKey();
             String attempt = Intent.attemptOf(last);
             if (isRunning
-                    && !own.contains(attempt)
+                    && !activeAttempts.contains(attempt)
                     && owner.mayTakeOver(attempt, root.getValue())
                     && started.add(attempt)) {
                 slots.acquireUninterruptibly();
                 start(attempt);
             }
         }
-        return page.size() < size + own.size() ? "" : last;
+        return page.size() < size + activeAttempts.size() ? "" : last;
     }
 
     private void start(String attempt) {
@@ -173,9 +173,9 @@ final class Recovery {
                     end.run();
                 }
             });
-        } catch (RuntimeException | Error noThread) {
+        } catch (RuntimeException | Error ex) {
             end.run();
-            throw noThread;
+            throw ex;
         }
     }
 
@@ -200,10 +200,10 @@ final class Recovery {
     }
 
     private Duration timeoutOf(StoredAttempt attempt) {
-        Duration all = attempt.unkept().stream()
+        Duration total = attempt.stepsToUndo().stream()
                 .map(step -> step.intent().rollbackTimeout())
                 .reduce(context.settings().lease(), Duration::plus);
-        return Collections.min(List.of(all, OperationOptions.LONGEST));
+        return Collections.min(List.of(total, OperationOptions.LONGEST));
     }
 
     private static <T extends @Nullable Object> Operation<T> operation(Callable<T> work) {
@@ -225,7 +225,7 @@ final class Recovery {
         }
         try {
             return runFor(caller, () -> takeover.undoOrphan(attempt))
-                    .get(CALLERS_WAIT.toSeconds(), TimeUnit.SECONDS)
+                    .get(CALLER_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
                     .isEmpty();
         } catch (ExecutionException | TimeoutException failure) {
             log.debug(

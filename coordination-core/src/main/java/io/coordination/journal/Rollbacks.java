@@ -46,7 +46,7 @@ record Rollbacks(JournalContext context, Owner owner, Definitions definitions) {
     /** Reads the steps to undo, in rollback order. */
     List<Undoable> read(StoredAttempt attempt) throws UnreadableException {
         List<Undoable> steps = new ArrayList<>();
-        for (StoredStep step : attempt.unkept()) {
+        for (StoredStep step : attempt.stepsToUndo()) {
             steps.add(read(step));
         }
         return steps;
@@ -69,12 +69,12 @@ record Rollbacks(JournalContext context, Owner owner, Definitions definitions) {
                     rollback,
                     definition.readArguments(step.intent().arguments()),
                     definition.readResult(end == null ? "" : end.result()));
-        } catch (RuntimeException unfit) {
+        } catch (RuntimeException ex) {
             // The message of the cause may quote arguments
             throw new UnreadableException(
                     "The stored arguments or result of the operation \"" + name
                             + "\" do not fit the types of this version. Start a version that can read them.",
-                    unfit);
+                    ex);
         }
     }
 
@@ -82,29 +82,29 @@ record Rollbacks(JournalContext context, Owner owner, Definitions definitions) {
      * Runs one rollback on the calling thread and interrupts it on timeout. Returns the reason for its failure, or an
      * empty string on success.
      *
-     * @param timedOut notified of the timeout, on another thread
+     * @param onTimeout notified of the timeout, on another thread
      */
-    String run(Undoable undoable, Map<Resource, Lease> held, int tries, Consumer<String> timedOut) {
+    String run(Undoable undoable, Map<Resource, Lease> held, int tries, Consumer<String> onTimeout) {
         Intent intent = undoable.step().intent();
-        RollbackContext given = contextOf(undoable, held, tries);
-        long began = context.time().nanos();
+        RollbackContext rollbackContext = contextOf(undoable, held, tries);
+        long startedAt = context.time().nanos();
 
-        AtomicBoolean isLate = new AtomicBoolean();
+        AtomicBoolean hasTimedOut = new AtomicBoolean();
         List<Lease> leases = List.copyOf(held.values());
-        RollbackWatch watch = new RollbackWatch(context, owner, intent, (running, problem) -> {
-            isLate.set(true);
+        RollbackWatchdog watch = new RollbackWatchdog(context, owner, intent, (running, problem) -> {
+            hasTimedOut.set(true);
             running.interrupt();
-            timedOut.accept(problem);
+            onTimeout.accept(problem);
         });
         Throwable failure = null;
         try {
             runUnder(leases, () -> {
-                undoable.rollback().undo(undoable.arguments(), given);
-                return given;
+                undoable.rollback().undo(undoable.arguments(), rollbackContext);
+                return rollbackContext;
             });
-        } catch (Exception | Error failed) {
-            failure = failed;
-            log.error("The rollback of {} failed on try {}", intent.operationId(), tries, failed);
+        } catch (Exception | Error thrown) {
+            failure = thrown;
+            log.error("The rollback of {} failed on try {}", intent.operationId(), tries, thrown);
         } finally {
             watch.close();
         }
@@ -112,8 +112,8 @@ record Rollbacks(JournalContext context, Owner owner, Definitions definitions) {
                 intent.operationId(),
                 intent.name(),
                 1,
-                Duration.ofNanos(context.time().nanos() - began),
-                isLate.get(),
+                Duration.ofNanos(context.time().nanos() - startedAt),
+                hasTimedOut.get(),
                 failure,
                 null,
                 true,
@@ -157,12 +157,12 @@ record Rollbacks(JournalContext context, Owner owner, Definitions definitions) {
             }
             Object unused = work.call();
         } finally {
-            frames.forEach(Rollbacks::leave);
+            frames.forEach(Rollbacks::closeFrame);
         }
         leases.forEach(Lease::ensureHeld);
     }
 
-    private static void leave(LeaseFrame frame) {
+    private static void closeFrame(LeaseFrame frame) {
         try {
             frame.close();
         } catch (LeaseLostException lost) {

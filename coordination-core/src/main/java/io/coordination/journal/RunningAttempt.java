@@ -22,13 +22,13 @@ final class RunningAttempt {
      * A verdict that is sent together with its commit is not checked afterwards, so an abort record must outlast any
      * pause of an open transaction.
      */
-    private static final Duration LONGEST_PAUSE = Duration.ofHours(12);
+    private static final Duration MAX_TRANSACTION_PAUSE = Duration.ofHours(12);
 
     final String id;
 
     private final Journal journal;
     private final Owner owner;
-    private final boolean keepsAbortsLong;
+    private final boolean retainsAbortsLongEnough;
     private final String operationId;
     private final Attempt state;
     private final AtomicInteger positions = new AtomicInteger();
@@ -48,7 +48,7 @@ final class RunningAttempt {
     RunningAttempt(JournalContext context, Owner owner, Definitions definitions, String operationId) {
         this.journal = context.journal().get();
         this.owner = owner;
-        this.keepsAbortsLong = context.settings().retention().compareTo(LONGEST_PAUSE) >= 0;
+        this.retainsAbortsLongEnough = context.settings().retention().compareTo(MAX_TRANSACTION_PAUSE) >= 0;
         this.operationId = operationId;
         this.id = owner.newAttempt();
         this.state = new Attempt(id);
@@ -90,10 +90,10 @@ final class RunningAttempt {
             leaseMark = owner.holdLease();
         }
 
-        tell(attempt -> attempt.writes(intent));
+        updateState(attempt -> attempt.addIntent(intent));
         String holder = journal.begin(intent, owner.id);
         if (!holder.equals(intent.id())) {
-            tell(attempt -> attempt.discard(intent.id()));
+            updateState(attempt -> attempt.discard(intent.id()));
             return holder;
         }
         if (!intent.isRoot()) {
@@ -101,38 +101,38 @@ final class RunningAttempt {
             // other's write.
             readRoot();
         }
-        if (!ask(attempt -> attempt.begins(intent.id()))) {
+        if (!queryState(attempt -> attempt.tryBegin(intent.id()))) {
             if (!intent.isRoot()) {
                 journal.write(List.of(new Change(intent, Change.Kind.DELETE)));
             }
-            throw refusal(null);
+            throw notCommittedError(null);
         }
         return null;
     }
 
     void readRoot() {
         StoredStep root = journal.step(rootId());
-        tell(attempt -> attempt.read(root));
+        updateState(attempt -> attempt.read(root));
     }
 
     /**
      * Determines the verdict unless it is already known. Throws an exception if the journal does not respond, or if a
      * transaction may still commit the verdict.
      */
-    void learnVerdict() {
-        Journal.Transaction carrier = transaction;
-        if (ask(Attempt::isDecided)) {
+    void resolveVerdict() {
+        Journal.Transaction verdictTransaction = transaction;
+        if (queryState(Attempt::isDecided)) {
             return;
         }
-        if (carrier == null || ask(Attempt::verdict) != Attempt.Verdict.IN_TRANSACTION) {
+        if (verdictTransaction == null || queryState(Attempt::verdict) != Attempt.Verdict.IN_TRANSACTION) {
             readRoot();
-        } else if (isInserted && carrier.isCommitted()) {
-            tell(attempt -> attempt.decided(true));
-        } else if (!carrier.isOver() || journal.isEnding(rootId())) {
-            throw refusal(null);
+        } else if (isInserted && verdictTransaction.isCommitted()) {
+            updateState(attempt -> attempt.decided(true));
+        } else if (!verdictTransaction.isCompleting() || journal.isEnding(rootId())) {
+            throw notCommittedError(null);
         } else {
             StoredStep root = journal.step(rootId());
-            tell(attempt -> attempt.readAfterTransaction(root));
+            updateState(attempt -> attempt.readAfterTransaction(root));
         }
     }
 
@@ -140,45 +140,45 @@ final class RunningAttempt {
         // Evaluate the outcomes before locking the state, because the executor has its own lock
         Set<String> succeeded =
                 nestedOutcomes.keySet().stream().filter(this::hasSucceeded).collect(Collectors.toSet());
-        return ask(attempt -> attempt.success(result, succeeded::contains));
+        return queryState(attempt -> attempt.success(result, succeeded::contains));
     }
 
     /** Inserts the verdict in a transaction, which must not commit if this method throws. */
-    void succeedIn(Journal.Transaction carrier, End success) {
-        entrust(carrier, success);
-        insert(carrier, success);
+    void succeedIn(Journal.Transaction verdictTransaction, End success) {
+        assignVerdictTo(verdictTransaction, success);
+        insert(verdictTransaction, success);
     }
 
     /**
      * Like {@link #succeedIn}, for a transaction that commits immediately afterwards. If the verdict can be sent
      * together with the commit, the transaction does not hold its connection any longer than usual.
      */
-    void succeedWithCommit(Journal.Transaction carrier, End success) {
-        entrust(carrier, success);
+    void succeedWithCommit(Journal.Transaction verdictTransaction, End success) {
+        assignVerdictTo(verdictTransaction, success);
         Consumer<Journal.Transaction.Commit> sent = commit -> {
             isInserted = commit == Journal.Transaction.Commit.CONFIRMED;
             if (commit == Journal.Transaction.Commit.UNANSWERED) {
-                tell(Attempt::mayArriveLater);
+                updateState(Attempt::markUnanswered);
             }
         };
-        if (!keepsAbortsLong || !carrier.endWithCommit(success, sent)) {
-            insert(carrier, success);
+        if (!retainsAbortsLongEnough || !verdictTransaction.endWithCommit(success, sent)) {
+            insert(verdictTransaction, success);
         }
     }
 
-    private void entrust(Journal.Transaction carrier, End success) {
+    private void assignVerdictTo(Journal.Transaction verdictTransaction, End success) {
         ensureNotAborted();
-        if (!ask(attempt -> attempt.sends(success, Attempt.Verdict.IN_TRANSACTION))) {
-            throw refusal(null);
+        if (!queryState(attempt -> attempt.trySendSuccess(success, Attempt.Verdict.IN_TRANSACTION))) {
+            throw notCommittedError(null);
         }
         isInserted = false;
-        transaction = carrier;
+        transaction = verdictTransaction;
     }
 
-    private void insert(Journal.Transaction carrier, End success) {
-        if (!carrier.end(success)) {
-            tell(attempt -> attempt.decided(false));
-            throw refusal(null);
+    private void insert(Journal.Transaction verdictTransaction, End success) {
+        if (!verdictTransaction.end(success)) {
+            updateState(attempt -> attempt.decided(false));
+            throw notCommittedError(null);
         }
         isInserted = true;
     }
@@ -186,10 +186,10 @@ final class RunningAttempt {
     /** Commits the verdict separately. May be retried until the attempt is decided. */
     void succeed(End success) {
         readRootAfterPause();
-        Object unused = ask(attempt -> attempt.sends(success, Attempt.Verdict.UNANSWERED));
-        End verdict = ask(Attempt::isDecided) ? null : journal.end(success);
+        Object unused = queryState(attempt -> attempt.trySendSuccess(success, Attempt.Verdict.UNANSWERED));
+        End verdict = queryState(Attempt::isDecided) ? null : journal.end(success);
         if (verdict != null && owner.isUnbroken(leaseMark)) {
-            tell(attempt -> attempt.decided(verdict.isSuccess()));
+            updateState(attempt -> attempt.decided(verdict.isSuccess()));
         } else if (verdict != null) {
             // After a pause longer than the retention, an abort record would have been deleted along with the root
             readRoot();
@@ -197,7 +197,7 @@ final class RunningAttempt {
     }
 
     private void readRootAfterPause() {
-        if (ask(Attempt::hasBegun) && !owner.isUnbroken(leaseMark)) {
+        if (queryState(Attempt::hasBegun) && !owner.isUnbroken(leaseMark)) {
             readRoot();
         }
     }
@@ -209,14 +209,14 @@ final class RunningAttempt {
             throw DurableOperationException.unavailable(
                     "The operation " + operationId + " cannot commit after its lease has expired", failure);
         }
-        if (ask(Attempt::isTakenOver)) {
-            throw refusal(null);
+        if (queryState(Attempt::isTakenOver)) {
+            throw notCommittedError(null);
         }
     }
 
     /** Returns the exception for an attempt that has been taken over, or whose verdict is unknown. */
-    DurableOperationException refusal(@Nullable Throwable cause) {
-        return ask(Attempt::verdict) == Attempt.Verdict.ABORTED
+    DurableOperationException notCommittedError(@Nullable Throwable cause) {
+        return queryState(Attempt::verdict) == Attempt.Verdict.ABORTED
                 ? new DurableOperationException(
                         DurableOperationException.Reason.ABORTED,
                         "The operation " + operationId + " is undone, because this instance was considered dead or has lost the lock." + " Call it again.",
@@ -241,13 +241,13 @@ final class RunningAttempt {
         return operationId;
     }
 
-    <T> T ask(Function<Attempt, T> question) {
+    <T> T queryState(Function<Attempt, T> query) {
         synchronized (state) {
-            return question.apply(state);
+            return query.apply(state);
         }
     }
 
-    void tell(Consumer<Attempt> event) {
+    void updateState(Consumer<Attempt> event) {
         synchronized (state) {
             event.accept(state);
         }

@@ -20,7 +20,7 @@ record StoredAttempt(List<StoredStep> steps) {
     static final int MAXIMUM_CRASHES = 5;
 
     /** The outcome for a call whose operation id is held by an existing step. */
-    enum Answer {
+    enum DuplicateOutcome {
         /** The step has since released the id. */
         FREE,
         OTHER_ARGUMENTS,
@@ -66,11 +66,11 @@ record StoredAttempt(List<StoredStep> steps) {
     }
 
     /** Returns the steps to roll back unless the attempt still succeeds, in reverse order. */
-    List<StoredStep> unkept() {
-        List<StoredStep> unkept = new ArrayList<>(steps);
-        unkept.removeIf(step -> !step.intent().hasRollback() || isKept(step));
-        Collections.reverse(unkept);
-        return unkept;
+    List<StoredStep> stepsToUndo() {
+        List<StoredStep> stepsToUndo = new ArrayList<>(steps);
+        stepsToUndo.removeIf(step -> !step.intent().hasRollback() || isKept(step));
+        Collections.reverse(stepsToUndo);
+        return stepsToUndo;
     }
 
     /**
@@ -80,7 +80,7 @@ record StoredAttempt(List<StoredStep> steps) {
     List<End> missingAborts() {
         return verdict() == null
                 ? List.of(End.abort(root().id(), ""))
-                : unkept().stream()
+                : stepsToUndo().stream()
                         .filter(step -> step.end() == null)
                         .map(step -> End.abort(step.id(), ""))
                         .toList();
@@ -102,15 +102,15 @@ record StoredAttempt(List<StoredStep> steps) {
                 .toList();
     }
 
-    Answer answer(String stepId, String fingerprint) {
+    DuplicateOutcome duplicateOutcome(String stepId, String fingerprint) {
         StoredStep step = step(stepId);
         if (step == null || !step.intent().hasId()) {
-            return Answer.FREE;
+            return DuplicateOutcome.FREE;
         }
         if (!step.intent().fingerprint().equals(fingerprint)) {
-            return Answer.OTHER_ARGUMENTS;
+            return DuplicateOutcome.OTHER_ARGUMENTS;
         }
-        return isKept(step) || step.progress().state() == Progress.State.CLOSED ? Answer.RESULT : Answer.OPEN;
+        return isKept(step) || step.progress().state() == Progress.State.CLOSED ? DuplicateOutcome.RESULT : DuplicateOutcome.OPEN;
     }
 
     private boolean isKept(StoredStep step) {

@@ -35,7 +35,7 @@ public record StuckOperation(
                 Intent.attemptOf(root.id()),
                 root.intent().name(),
                 root.intent().operationId(),
-                attempt.unkept().stream().map(step -> step.intent().name()).toList(),
+                attempt.stepsToUndo().stream().map(step -> step.intent().name()).toList(),
                 root.nodeId(),
                 root.startedAt(),
                 progress.tries(),

@@ -26,7 +26,7 @@ final class Takeover {
     private static final Logger log = SanitizingLogger.named("io.coordination.operation");
 
     /** The maximum wait for an additional lock of an attempt, or for an attempt that is ending in this process. */
-    private static final Duration HOLDERS_WAIT = Duration.ofSeconds(5);
+    private static final Duration HOLDER_TIMEOUT = Duration.ofSeconds(5);
 
     private static final Duration NEVER = Duration.ofDays(3_650);
     private static final String BUSY = "Another instance or thread is working on it.";
@@ -61,7 +61,7 @@ final class Takeover {
      */
     @Nullable
     String closeWithoutRollback(StoredAttempt attempt) {
-        if (attempt.hasSucceeded() && attempt.unkept().isEmpty()) {
+        if (attempt.hasSucceeded() && attempt.stepsToUndo().isEmpty()) {
             context.journal().get().write(attempt.closing());
             return "";
         }
@@ -84,8 +84,8 @@ final class Takeover {
                 return BUSY;
             }
             // Later attempts of the same holder are undone first
-            Unfinished left = undoAllUnder(held, Set.of());
-            return left == null ? "" : left.problem();
+            Unfinished remaining = undoAllUnder(held, Set.of());
+            return remaining == null ? "" : remaining.problem();
         } finally {
             release(held.values());
         }
@@ -98,12 +98,12 @@ final class Takeover {
      * Rolls back the attempts that earlier holders of these locks have left open, whether or not their owners are
      * alive. Returns null if none remains open.
      *
-     * @param own the attempts of the current holder, which are skipped
+     * @param ownAttempts the attempts of the current holder, which are skipped
      */
     @Nullable
-    Unfinished undoAllUnder(Map<Resource, Lease> held, Set<String> own) throws InterruptedException {
-        for (String id : attemptsUnder(held.keySet(), own)) {
-            boolean hasLeft = owner.awaitLeft(id, HOLDERS_WAIT);
+    Unfinished undoAllUnder(Map<Resource, Lease> held, Set<String> ownAttempts) throws InterruptedException {
+        for (String id : attemptsUnder(held.keySet(), ownAttempts)) {
+            boolean hasLeft = owner.awaitInactive(id, HOLDER_TIMEOUT);
             StoredAttempt attempt = context.read(id);
             if (!attempt.isOpen()) {
                 continue;
@@ -116,9 +116,9 @@ final class Takeover {
         return null;
     }
 
-    List<String> attemptsUnder(Collection<Resource> locks, Set<String> own) {
+    List<String> attemptsUnder(Collection<Resource> locks, Set<String> ownAttempts) {
         return context.journal().get().attemptsUnder(locks).stream()
-                .filter(id -> !own.contains(id))
+                .filter(id -> !ownAttempts.contains(id))
                 .toList();
     }
 
@@ -127,17 +127,17 @@ final class Takeover {
         if (problem != null) {
             return problem;
         }
-        return attempt.isWaiting() ? attempt.root().progress().problem() : undo(attempt, held, HOLDERS_WAIT);
+        return attempt.isWaiting() ? attempt.root().progress().problem() : undo(attempt, held, HOLDER_TIMEOUT);
     }
 
-    private String undo(StoredAttempt first, Map<Resource, Lease> given, Duration wait) throws InterruptedException {
+    private String undo(StoredAttempt first, Map<Resource, Lease> alreadyHeld, Duration wait) throws InterruptedException {
         String id = Intent.attemptOf(first.root().id());
         if (!owner.enter(id)) {
             return BUSY;
         }
         // The claim is a compare-and-set against the progress that triggered this takeover
-        Progress seen = first.root().progress();
-        Map<Resource, Lease> held = new LinkedHashMap<>(given);
+        Progress observed = first.root().progress();
+        Map<Resource, Lease> held = new LinkedHashMap<>(alreadyHeld);
         try {
             StoredAttempt attempt = first;
             while (attempt.isOpen()) {
@@ -146,10 +146,10 @@ final class Takeover {
                 }
                 List<End> aborts = attempt.missingAborts();
                 if (aborts.isEmpty()) {
-                    return claimAndUndo(attempt, seen, held);
+                    return claimAndUndo(attempt, observed, held);
                 }
                 if (aborts.stream().map(context.journal().get()::end).anyMatch(Objects::isNull)) {
-                    return reportOpenTransaction(attempt, seen);
+                    return reportOpenTransaction(attempt, observed);
                 }
                 attempt = context.read(id);
             }
@@ -164,28 +164,28 @@ final class Takeover {
             }
             return "";
         } finally {
-            held.keySet().removeAll(given.keySet());
+            held.keySet().removeAll(alreadyHeld.keySet());
             release(held.values());
             owner.leave(id);
         }
     }
 
-    private String claimAndUndo(StoredAttempt attempt, Progress seen, Map<Resource, Lease> held) {
+    private String claimAndUndo(StoredAttempt attempt, Progress observed, Map<Resource, Lease> held) {
         Journal journal = context.journal().get();
         String rootId = attempt.root().id();
         List<Rollbacks.Undoable> steps;
         try {
             steps = rollbacks.read(attempt);
         } catch (Rollbacks.UnreadableException unreadable) {
-            return reportUnknown(attempt, seen, unreadable);
+            return reportUnknown(attempt, observed, unreadable);
         }
         if (attempt.hasCrashedTooOften()) {
-            String problem = "The last " + seen.crashes() + " attempts to undo it reported no outcome, so the rollback may be crashing its instance." + " Only an operator can start another attempt.";
-            return report(attempt, seen, seen.delayed(problem, NEVER));
+            String problem = "The last " + observed.crashes() + " attempts to undo it reported no outcome, so the rollback may be crashing its instance." + " Only an operator can start another attempt.";
+            return report(attempt, observed, observed.delayed(problem, NEVER));
         }
         long leaseMark = owner.holdLease();
-        Progress claim = seen.claimedBy(owner.id);
-        if (!steps.isEmpty() && !journal.replace(rootId, seen, claim)) {
+        Progress claim = observed.claimedBy(owner.id);
+        if (!steps.isEmpty() && !journal.replace(rootId, observed, claim)) {
             return BUSY;
         }
         String problem = "";
@@ -193,7 +193,7 @@ final class Takeover {
             if (!owner.isUnbroken(leaseMark) && !isClaimed(rootId, claim)) {
                 return BUSY;
             }
-            String failure = rollbacks.run(step, held, claim.tries(), late -> owner.reportHanging(rootId, claim, late));
+            String failure = rollbacks.run(step, held, claim.tries(), timeoutProblem -> owner.reportHanging(rootId, claim, timeoutProblem));
             if (failure.isEmpty() && steps.size() > 1) {
                 journal.write(List.of(new Change(step.step().intent(), Change.Kind.UNDONE)));
             }
@@ -221,20 +221,20 @@ final class Takeover {
                 && root.progress().owner().equals(claim.owner());
     }
 
-    private String reportOpenTransaction(StoredAttempt attempt, Progress seen) {
-        Progress next = seen.counted();
+    private String reportOpenTransaction(StoredAttempt attempt, Progress observed) {
+        Progress next = observed.withTryCounted();
         String problem = "A transaction of its owner is still open. The owner may be paused.";
-        return report(attempt, seen, next.delayed(problem, context.settings().backoff(next.tries())));
+        return report(attempt, observed, next.delayed(problem, context.settings().backoff(next.tries())));
     }
 
-    private String reportUnknown(StoredAttempt attempt, Progress seen, Rollbacks.UnreadableException unreadable) {
+    private String reportUnknown(StoredAttempt attempt, Progress observed, Rollbacks.UnreadableException unreadable) {
         String problem = String.valueOf(unreadable.getMessage());
         log.debug("{}", problem, unreadable);
-        return seen.state() == Progress.State.UNKNOWN ? problem : report(attempt, seen, seen.unknown(problem));
+        return observed.state() == Progress.State.UNKNOWN ? problem : report(attempt, observed, observed.unknown(problem));
     }
 
-    private String report(StoredAttempt attempt, Progress seen, Progress next) {
-        if (context.journal().get().replace(attempt.root().id(), seen, next)) {
+    private String report(StoredAttempt attempt, Progress observed, Progress next) {
+        if (context.journal().get().replace(attempt.root().id(), observed, next)) {
             log.warn("The operation {} is stuck. {}", attempt.root().intent().operationId(), next.problem());
         }
         return next.problem();

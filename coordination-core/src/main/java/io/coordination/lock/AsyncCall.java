@@ -51,7 +51,7 @@ final class AsyncCall {
             } else {
                 failure.addSuppressed(lost);
             }
-        } catch (IllegalStateException closedByTheBody) {
+        } catch (IllegalStateException closedByBody) {
             // The body may release the lease early.
         }
         Throwable outcome = problem;

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** Acquires a {@link LockSet} without blocking a thread, one resource at a time. */
 @SuppressWarnings("FutureReturnValueIgnored") // the outcome of each stage added here is propagated to the result
 final class AsyncGroupAcquisition {
-    private final BiFunction<Resource, LockOptions, CompletableFuture<Lease>> single;
+    private final BiFunction<Resource, LockOptions, CompletableFuture<Lease>> acquirer;
     private final Map<Resource, Lease> held;
     private final GroupAcquisition group;
     private final CompletableFuture<Lease> result = new CompletableFuture<>();
@@ -22,8 +22,8 @@ final class AsyncGroupAcquisition {
             LockSet locks,
             Map<Resource, Lease> held,
             TimeSource time,
-            BiFunction<Resource, LockOptions, CompletableFuture<Lease>> single) {
-        this.single = single;
+            BiFunction<Resource, LockOptions, CompletableFuture<Lease>> acquirer) {
+        this.acquirer = acquirer;
         this.held = held;
         this.group = new GroupAcquisition(locks, held.keySet(), time, this::stop);
     }
@@ -32,14 +32,14 @@ final class AsyncGroupAcquisition {
      * Starts the acquisition.
      *
      * @param held leases that are re-entered instead of acquired
-     * @param single acquires one resource, like a manager's {@code acquireAsync}
+     * @param acquirer acquires one resource, like a manager's {@code acquireAsync}
      */
     static CompletableFuture<Lease> acquire(
             LockSet locks,
             Map<Resource, Lease> held,
             TimeSource time,
-            BiFunction<Resource, LockOptions, CompletableFuture<Lease>> single) {
-        AsyncGroupAcquisition acquisition = new AsyncGroupAcquisition(locks, held, time, single);
+            BiFunction<Resource, LockOptions, CompletableFuture<Lease>> acquirer) {
+        AsyncGroupAcquisition acquisition = new AsyncGroupAcquisition(locks, held, time, acquirer);
         acquisition.result.whenComplete((lease, failure) -> acquisition.stop());
         acquisition.proceed();
         return acquisition.result;
@@ -66,10 +66,10 @@ final class AsyncGroupAcquisition {
                 pending = null;
                 group.add(request.join());
             }
-            Lease all = group.finish();
-            LeaseHandle.forEach(all, LeaseHandle::storeHold);
-            if (!result.complete(all)) {
-                Lease unused = group.giveBack();
+            Lease combined = group.finish();
+            LeaseHandle.forEach(combined, LeaseHandle::storeHold);
+            if (!result.complete(combined)) {
+                Lease unused = group.releaseAll();
             }
         } catch (RuntimeException | Error failure) {
             fail(failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure);
@@ -80,7 +80,7 @@ final class AsyncGroupAcquisition {
         Resource resource = group.nextResource();
         Lease reentered = reenter(resource);
         CompletableFuture<Lease> request = reentered == null
-                ? single.apply(resource, group.nextOptions())
+                ? acquirer.apply(resource, group.nextOptions())
                 : CompletableFuture.completedFuture(reentered);
         pending = request;
         if (isStopped) {
@@ -103,7 +103,7 @@ final class AsyncGroupAcquisition {
         LeaseLostException lost = failure instanceof CancellationException ? group.loss() : null;
         Throwable explained = failure instanceof LockNotAcquiredException refused ? group.explain(refused) : failure;
         Throwable outcome = lost == null ? explained : lost;
-        Lease closed = group.giveBack();
+        Lease closed = group.releaseAll();
         if (GroupAcquisition.isStoreFailure(failure)) {
             result.completeExceptionally(outcome);
         } else {

@@ -1,6 +1,6 @@
 package io.coordination.lock;
 
-import io.coordination.lock.BatchSender.Sent;
+import io.coordination.lock.BatchSender.SentCall;
 import io.coordination.lock.CallQueue.Batch;
 import io.coordination.lock.CallQueue.Limits;
 import io.coordination.lock.CallQueue.Reply;
@@ -37,7 +37,7 @@ final class BatchDispatcher {
     /**
      * After this time, a slow server in a cluster no longer delays the other responses of its batch, or the next batch.
      */
-    private static final long WAIT_FOR_WHOLE_BATCH = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final long BATCH_COMPLETION_TIMEOUT = TimeUnit.MILLISECONDS.toNanos(250);
 
     /** Receives the outcome of calls. */
     interface Listener {
@@ -54,7 +54,7 @@ final class BatchDispatcher {
     }
 
     /** A batch whose call has returned before all its responses have arrived. */
-    private record Flight(Batch batch, List<Sent> sent, long waitEnds) {}
+    private record InFlightBatch(Batch batch, List<SentCall> sent, long deadline) {}
 
     private final BatchSender sender;
     private final Limits limits;
@@ -70,7 +70,7 @@ final class BatchDispatcher {
 
     // Guarded by the lock
     private final CallQueue queue;
-    private final List<Flight> flights = new ArrayList<>();
+    private final List<InFlightBatch> inFlightBatches = new ArrayList<>();
     private int workers;
     private boolean isWorkerStarting;
     private boolean isClosed;
@@ -138,8 +138,8 @@ final class BatchDispatcher {
             if (!locked(this::stop)) {
                 drained.get(Math.min(limits.timeout().toNanos(), TimeUnit.SECONDS.toNanos(1)), TimeUnit.NANOSECONDS);
             }
-        } catch (ExecutionException | TimeoutException late) {
-            log.debug("The store did not respond to all calls before it was closed", late);
+        } catch (ExecutionException | TimeoutException delayed) {
+            log.debug("The store did not respond to all calls before it was closed", delayed);
         } catch (InterruptedException interrupted) {
             InterruptibleThread.interruptAgain();
         }
@@ -174,18 +174,18 @@ final class BatchDispatcher {
 
     private void work() {
         for (Batch batch = take(true); batch != null; batch = take(false)) {
-            List<Sent> sent = sender.send(batch);
-            CompletableFuture<?>[] open = sent.stream()
-                    .map(Sent::answer)
+            List<SentCall> sent = sender.send(batch);
+            CompletableFuture<?>[] pending = sent.stream()
+                    .map(SentCall::answer)
                     .filter(answer -> !answer.isDone())
                     .toArray(CompletableFuture<?>[]::new);
-            if (open.length == 0) {
-                tell(noteAnswers(batch, sent));
+            if (pending.length == 0) {
+                dispatchReplies(recordAnswers(batch, sent));
             } else {
-                Flight flight = new Flight(batch, sent, time.nanos() + WAIT_FOR_WHOLE_BATCH);
-                boolean unused = locked(() -> flights.add(flight));
-                alarm.ringNoLaterThan(flight.waitEnds());
-                Object unusedStage = CompletableFuture.allOf(open).whenComplete((all, failure) -> land(flight));
+                InFlightBatch inFlight = new InFlightBatch(batch, sent, time.nanos() + BATCH_COMPLETION_TIMEOUT);
+                boolean unused = locked(() -> inFlightBatches.add(inFlight));
+                alarm.ringNoLaterThan(inFlight.deadline());
+                Object unusedStage = CompletableFuture.allOf(pending).whenComplete((all, failure) -> completeBatch(inFlight));
             }
         }
     }
@@ -218,22 +218,22 @@ final class BatchDispatcher {
      * Frees the slot of a batch, and dispatches the responses received so far. The remaining responses are dispatched
      * as they arrive.
      */
-    private void land(Flight flight) {
-        if (!locked(() -> flights.remove(flight))) {
+    private void completeBatch(InFlightBatch inFlight) {
+        if (!locked(() -> inFlightBatches.remove(inFlight))) {
             return;
         }
-        Map<Boolean, List<Sent>> byDone = flight.sent().stream()
+        Map<Boolean, List<SentCall>> byDone = inFlight.sent().stream()
                 .collect(Collectors.partitioningBy(sent -> sent.answer().isDone()));
-        sendAndTell(noteAnswers(flight.batch(), byDone.getOrDefault(true, List.of())));
-        for (Sent late : byDone.getOrDefault(false, List.of())) {
+        sendAndDispatch(recordAnswers(inFlight.batch(), byDone.getOrDefault(true, List.of())));
+        for (SentCall delayed : byDone.getOrDefault(false, List.of())) {
             Object unused =
-                    late.answer().whenComplete((answer, failure) -> sendAndTell(noteAnswers(null, List.of(late))));
+                    delayed.answer().whenComplete((answer, failure) -> sendAndDispatch(recordAnswers(null, List.of(delayed))));
         }
     }
 
-    private void sendAndTell(List<Reply> replies) {
+    private void sendAndDispatch(List<Reply> replies) {
         startWorker(locked(() -> reserveWorker(time.nanos())));
-        tell(replies);
+        dispatchReplies(replies);
     }
 
     /**
@@ -241,11 +241,11 @@ final class BatchDispatcher {
      *
      * @param ended the batch that releases its slot; null for a response that arrived after the slot was released
      */
-    private List<Reply> noteAnswers(@Nullable Batch ended, List<Sent> answered) {
+    private List<Reply> recordAnswers(@Nullable Batch ended, List<SentCall> answered) {
         List<Object> answers = new ArrayList<>(answered.size());
         Throwable failure = null;
         boolean hasSuccess = false;
-        for (Sent sent : answered) {
+        for (SentCall sent : answered) {
             try {
                 answers.add(Objects.requireNonNull(sent.answer().join(), "The store returned no response."));
                 hasSuccess = true;
@@ -279,29 +279,29 @@ final class BatchDispatcher {
 
     private long tick() {
         long now = time.nanos();
-        locked(() -> flights.stream().filter(flight -> flight.waitEnds() <= now).toList())
-                .forEach(this::land);
+        locked(() -> inFlightBatches.stream().filter(inFlight -> inFlight.deadline() <= now).toList())
+                .forEach(this::completeBatch);
         if (locked(queue::due) <= now) {
             Throwable timeout = listener.timedOut();
-            tell(locked(() -> {
+            dispatchReplies(locked(() -> {
                 List<Reply> replies = new ArrayList<>();
                 queue.expire(now, timeout, replies);
                 timeouts += replies.size();
                 return replies;
             }));
         }
-        return locked(() -> flights.stream().mapToLong(Flight::waitEnds).reduce(queue.due(), Math::min));
+        return locked(() -> inFlightBatches.stream().mapToLong(InFlightBatch::deadline).reduce(queue.due(), Math::min));
     }
 
-    private static void tell(List<Reply> replies) {
+    private static void dispatchReplies(List<Reply> replies) {
         for (Reply reply : replies) {
             try {
                 reply.caller().reply.accept(reply.answer());
-            } catch (RuntimeException | Error broken) {
+            } catch (RuntimeException | Error handlerFailure) {
                 log.error(
                         "The response {} could not be handled. Later steps still run." + " Please report this as a bug.",
                         reply.answer(),
-                        broken);
+                        handlerFailure);
             }
         }
     }

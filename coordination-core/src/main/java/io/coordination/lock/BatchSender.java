@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 final class BatchSender {
 
     /** A call and the store's response to it. */
-    record Sent(StoreCall call, CompletableFuture<?> answer) {}
+    record SentCall(StoreCall call, CompletableFuture<?> answer) {}
 
     private static final ReleaseAnswer RELEASED = new ReleaseAnswer.Released();
 
@@ -25,7 +25,7 @@ final class BatchSender {
         this.batches = store.batches();
     }
 
-    boolean sendsSeveral() {
+    boolean supportsBatches() {
         return batches != null;
     }
 
@@ -34,7 +34,7 @@ final class BatchSender {
     }
 
     /** Never throws. Returns the calls of the batch, followed by its reacquisition if that was granted. */
-    List<Sent> send(Batch batch) {
+    List<SentCall> send(Batch batch) {
         List<StoreCall> calls = batch.calls();
         try {
             StoreCall reacquisition = blocks() ? batch.reacquisition() : null;
@@ -44,20 +44,20 @@ final class BatchSender {
                 return List.of(answered(calls.get(0), RELEASED), answered(reacquisition, granted));
             }
             if (batches == null) {
-                return List.of(answered(calls.get(0), sendAlone(calls.get(0))));
+                return List.of(answered(calls.get(0), sendSingle(calls.get(0))));
             }
-            List<? extends CompletableFuture<?>> answers = sendTogether(batches, batch);
+            List<? extends CompletableFuture<?>> answers = sendBatch(batches, batch);
             return IntStream.range(0, calls.size())
-                    .mapToObj(i -> new Sent(calls.get(i), answers.get(i)))
+                    .mapToObj(i -> new SentCall(calls.get(i), answers.get(i)))
                     .toList();
         } catch (Exception | Error failure) {
             return calls.stream()
-                    .map(call -> new Sent(call, CompletableFuture.failedFuture(failure)))
+                    .map(call -> new SentCall(call, CompletableFuture.failedFuture(failure)))
                     .toList();
         }
     }
 
-    private Object sendAlone(StoreCall call) throws Exception {
+    private Object sendSingle(StoreCall call) throws Exception {
         return switch (call.kind) {
             case ACQUIRE -> store.acquire(call.request());
             case RENEW -> store.renew(call.request());
@@ -68,7 +68,7 @@ final class BatchSender {
         };
     }
 
-    private static List<? extends CompletableFuture<?>> sendTogether(LeaseBatches batches, Batch batch)
+    private static List<? extends CompletableFuture<?>> sendBatch(LeaseBatches batches, Batch batch)
             throws Exception {
         Stream<StoreCall> calls = batch.calls().stream();
         return switch (batch.kind()) {
@@ -80,7 +80,7 @@ final class BatchSender {
         };
     }
 
-    private static Sent answered(StoreCall call, Object answer) {
-        return new Sent(call, CompletableFuture.completedFuture(answer));
+    private static SentCall answered(StoreCall call, Object answer) {
+        return new SentCall(call, CompletableFuture.completedFuture(answer));
     }
 }

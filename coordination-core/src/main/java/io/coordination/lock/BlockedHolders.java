@@ -40,20 +40,20 @@ final class BlockedHolders implements LongWaits {
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
     private final ReentrantLock lock = new ReentrantLock();
-    private final Map<Thread, Blocked> byThread = new HashMap<>();
-    private final Map<Wait, Blocked> shortWaits = new LinkedHashMap<>();
-    private final Map<Wait, Blocked> longWaits = new LinkedHashMap<>();
-    private long numbers;
+    private final Map<Thread, BlockedThread> byThread = new HashMap<>();
+    private final Map<Wait, BlockedThread> shortWaits = new LinkedHashMap<>();
+    private final Map<Wait, BlockedThread> longWaits = new LinkedHashMap<>();
+    private long nextWaitNumber;
 
     /** The registration of a blocked thread, which that thread must close. */
-    final class Blocked implements AutoCloseable {
+    final class BlockedThread implements AutoCloseable {
         private final Thread thread = RunningBody.thread();
-        private final long longFrom = time.nanos() + LONG_WAIT;
+        private final long longWaitAt = time.nanos() + LONG_WAIT;
         private final Wait wait;
         private final Waiter waiter;
         private final Consumer<Refusal> refuse;
 
-        private Blocked(Wait wait, Waiter waiter, Consumer<Refusal> refuse) {
+        private BlockedThread(Wait wait, Waiter waiter, Consumer<Refusal> refuse) {
             this.wait = wait;
             this.waiter = waiter;
             this.refuse = refuse;
@@ -83,18 +83,18 @@ final class BlockedHolders implements LongWaits {
      * @param wanted the wait ends when the thread acquires any one of these resources
      * @param refuse aborts the wait unless it has already ended; called at most once, on any thread
      */
-    Blocked add(Waiter waiter, List<Resource> wanted, Consumer<Refusal> refuse) {
+    BlockedThread add(Waiter waiter, List<Resource> wanted, Consumer<Refusal> refuse) {
         long deadline = waiter.since.micros() + waiter.options.waitNanos() / 1000;
         List<Runnable> refusals = new ArrayList<>();
-        Blocked added = locked(() -> {
-            Blocked blocked = new Blocked(new Wait(waiter.holder, numbers++, deadline, wanted), waiter, refuse);
+        BlockedThread added = locked(() -> {
+            BlockedThread blocked = new BlockedThread(new Wait(waiter.holder, nextWaitNumber++, deadline, wanted), waiter, refuse);
             byThread.put(blocked.thread, blocked);
             shortWaits.put(blocked.wait, blocked);
             breakDeadlocks(List.of(blocked.wait), this::holdsInFrames, 1, refusals);
             return blocked;
         });
         refusals.forEach(Runnable::run);
-        alarm.ringNoLaterThan(added.longFrom);
+        alarm.ringNoLaterThan(added.longWaitAt);
         return added;
     }
 
@@ -123,16 +123,16 @@ final class BlockedHolders implements LongWaits {
     }
 
     private long checkLongWaits() {
-        List<Wait> begun = new ArrayList<>();
+        List<Wait> newLongWaits = new ArrayList<>();
         List<Runnable> refusals = new ArrayList<>();
         long next = locked(() -> {
-            long due = moveLongWaits(begun);
+            long due = moveLongWaits(newLongWaits);
             // A thread may wait for its own earlier handle, which another thread closes
-            breakDeadlocks(begun, this::longHolds, 2, refusals);
+            breakDeadlocks(newLongWaits, this::longHolds, 2, refusals);
             return due;
         });
         refusals.forEach(Runnable::run);
-        if (!begun.isEmpty()) {
+        if (!newLongWaits.isEmpty()) {
             listeners.forEach(Runnable::run);
         }
         return next;
@@ -142,9 +142,9 @@ final class BlockedHolders implements LongWaits {
     private long moveLongWaits(List<Wait> moved) {
         long now = time.nanos();
         for (var each = shortWaits.values().iterator(); each.hasNext(); ) {
-            Blocked blocked = each.next();
-            if (blocked.longFrom > now) {
-                return blocked.longFrom;
+            BlockedThread blocked = each.next();
+            if (blocked.longWaitAt > now) {
+                return blocked.longWaitAt;
             }
             each.remove();
             longWaits.put(blocked.wait, blocked);
@@ -154,13 +154,13 @@ final class BlockedHolders implements LongWaits {
     }
 
     private void breakDeadlocks(
-            List<Wait> from, Function<Resource, List<Hold>> holdsOf, int fewestThreads, List<Runnable> refusals) {
+            List<Wait> from, Function<Resource, List<Hold>> holdsOf, int minThreads, List<Runnable> refusals) {
         List<Deadlock> found;
         // Search again, because a lease with several holders can be part of several cycles
         do {
             found = DeadlockSearch.from(from, holdsOf).stream()
                     .filter(each ->
-                            each.holds().stream().map(Hold::holder).distinct().count() >= fewestThreads)
+                            each.holds().stream().map(Hold::holder).distinct().count() >= minThreads)
                     .toList();
             for (Deadlock deadlock : found) {
                 // Leases and waits can end during a search. If all of them still exist, they existed at the same time.
@@ -177,11 +177,11 @@ final class BlockedHolders implements LongWaits {
      * outside the lock.
      */
     private Runnable takeVictim(Deadlock deadlock) {
-        Blocked victim = shortWaits.getOrDefault(deadlock.victim(), longWaits.get(deadlock.victim()));
+        BlockedThread victim = shortWaits.getOrDefault(deadlock.victim(), longWaits.get(deadlock.victim()));
         return victim != null && remove(victim) ? () -> victim.refuse.accept(Refusal.deadlocked(deadlock)) : () -> {};
     }
 
-    private boolean remove(Blocked blocked) {
+    private boolean remove(BlockedThread blocked) {
         byThread.remove(blocked.thread, blocked);
         return shortWaits.remove(blocked.wait) != null || longWaits.remove(blocked.wait) != null;
     }
@@ -196,7 +196,7 @@ final class BlockedHolders implements LongWaits {
         if (grant == null) {
             return List.of();
         }
-        List<Thread> threads = grant.isBare
+        List<Thread> threads = grant.isFrameless
                 ? List.of(Objects.requireNonNull(grant.waiter.thread))
                 : grant.frames().holders();
         return holds(resource, threads).stream()
@@ -206,13 +206,13 @@ final class BlockedHolders implements LongWaits {
 
     private @Nullable Grant validGrant(Resource resource) {
         Grant grant = grants.apply(resource);
-        return grant == null || grant.isOver() || grant.tenure.isOver(time.now()) ? null : grant;
+        return grant == null || grant.hasEnded() || grant.tenure.isExpired(time.now()) ? null : grant;
     }
 
     private List<Hold> holds(Resource resource, List<Thread> threads) {
         List<Hold> holds = new ArrayList<>(1);
         for (Thread thread : threads) {
-            Blocked blocked = byThread.get(thread);
+            BlockedThread blocked = byThread.get(thread);
             if (blocked != null && !blocked.waiter.isDone()) {
                 holds.add(new Hold(resource, blocked.wait));
             }

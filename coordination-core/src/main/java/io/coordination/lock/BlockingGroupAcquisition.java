@@ -15,21 +15,21 @@ final class BlockingGroupAcquisition {
 
     private BlockingGroupAcquisition() {}
 
-    static Lease acquire(LockSet locks, TimeSource time, Acquirer single) throws InterruptedException {
+    static Lease acquire(LockSet locks, TimeSource time, Acquirer acquirer) throws InterruptedException {
         RunningBody waiting = new RunningBody();
         GroupAcquisition group = new GroupAcquisition(locks, Set.of(), time, waiting::interrupt);
         try {
-            acquireEach(group, single, waiting);
+            acquireEach(group, acquirer, waiting);
             return group.finish();
         } catch (InterruptedException interrupted) {
             LeaseLostException lost = group.loss();
-            Lease unused = group.giveBack();
+            Lease unused = group.releaseAll();
             if (lost != null) {
                 throw lost;
             }
             throw interrupted;
         } catch (RuntimeException | Error failure) {
-            Lease closed = group.giveBack();
+            Lease closed = group.releaseAll();
             if (!GroupAcquisition.isStoreFailure(failure)) {
                 closed.closeAndWait();
             }
@@ -40,11 +40,11 @@ final class BlockingGroupAcquisition {
         }
     }
 
-    private static void acquireEach(GroupAcquisition group, Acquirer single, RunningBody waiting)
+    private static void acquireEach(GroupAcquisition group, Acquirer acquirer, RunningBody waiting)
             throws InterruptedException {
         try {
             while (!group.hasAll()) {
-                group.add(single.acquire(group.nextResource(), group.nextOptions()));
+                group.add(acquirer.acquire(group.nextResource(), group.nextOptions()));
             }
         } finally {
             waiting.leave();

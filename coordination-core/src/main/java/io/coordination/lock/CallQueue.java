@@ -78,7 +78,7 @@ final class CallQueue {
         if (call.kind != Kind.RENEW && unfinished >= limits.waiting()) {
             return false;
         }
-        forgetAnsweredCallers();
+        removeAnsweredCallers();
         call.latestCaller().deadline = now + limits.timeout().toNanos();
         callers.add(call.latestCaller());
         if (call.kind == Kind.RENEW) {
@@ -92,25 +92,25 @@ final class CallQueue {
     }
 
     private void addInOrder(StoreCall call) {
-        StoreCall before = last.get(call.resource);
-        if (before != null && repeats(call, before)) {
-            before.merge(call);
+        StoreCall previous = last.get(call.resource);
+        if (previous != null && repeats(call, previous)) {
+            previous.merge(call);
             return;
         }
         unfinished++;
         last.put(call.resource, call);
-        if (before == null) {
+        if (previous == null) {
             ready(call.kind).add(call);
         } else {
-            before.next = call;
+            previous.next = call;
         }
     }
 
-    private static boolean repeats(StoreCall call, StoreCall before) {
+    private static boolean repeats(StoreCall call, StoreCall previous) {
         return call.kind == Kind.RELEASE
-                && before.kind == Kind.RELEASE
-                && !before.isSent
-                && before.ticket.equals(call.ticket);
+                && previous.kind == Kind.RELEASE
+                && !previous.isSent
+                && previous.ticket.equals(call.ticket);
     }
 
     /** Whether {@link #take} may return a batch. */
@@ -183,11 +183,11 @@ final class CallQueue {
     /** Called when the store has responded to a call. */
     void answered(StoreCall call, Object answer, List<Reply> replies) {
         finish(call);
-        tell(call, answer, replies);
-        StoreCall repetition = isOutcomeOfRenewal(answer) ? renewals.removeRepetition(call) : null;
-        if (repetition != null) {
-            finish(repetition);
-            tell(repetition, answer, replies);
+        addReplies(call, answer, replies);
+        StoreCall duplicate = isOutcomeOfRenewal(answer) ? renewals.removeDuplicate(call) : null;
+        if (duplicate != null) {
+            finish(duplicate);
+            addReplies(duplicate, answer, replies);
         }
     }
 
@@ -202,11 +202,11 @@ final class CallQueue {
 
     /** Returns the time, on the monotonic clock, at which {@link #expire} must next be called. */
     long due() {
-        forgetAnsweredCallers();
+        removeAnsweredCallers();
         return callers.isEmpty() ? Alarm.NEVER : callers.element().deadline;
     }
 
-    private void forgetAnsweredCallers() {
+    private void removeAnsweredCallers() {
         while (!callers.isEmpty() && callers.element().isAnswered) {
             callers.remove();
         }
@@ -241,12 +241,12 @@ final class CallQueue {
         }
     }
 
-    private static void tell(StoreCall call, Object answer, List<Reply> replies) {
-        boolean countsLate = answer instanceof AcquireAnswer.Granted
+    private static void addReplies(StoreCall call, Object answer, List<Reply> replies) {
+        boolean deliverAfterTimeout = answer instanceof AcquireAnswer.Granted
                 || answer instanceof AcquireAnswer.PermitGranted
                 || isOutcomeOfRenewal(answer);
         for (Caller caller : call.callers) {
-            if (!caller.isAnswered || (countsLate && caller == call.latestCaller())) {
+            if (!caller.isAnswered || (deliverAfterTimeout && caller == call.latestCaller())) {
                 caller.isAnswered = true;
                 replies.add(new Reply(caller, answer));
             }

@@ -38,21 +38,21 @@ public final class DeadlockSearch {
         final List<Node> blocked = new ArrayList<>(1);
 
         /** The number of blockers that must become free before this node does. */
-        int missing;
+        int pendingBlockers;
 
         Node(@Nullable Wait wait, List<Hold> holds) {
             this.wait = wait;
             this.holds = holds;
-            this.missing = wait != null ? 1 : holds.size();
+            this.pendingBlockers = wait != null ? 1 : holds.size();
         }
 
-        void isBlockedBy(Node blocker) {
+        void addBlocker(Node blocker) {
             blockers.add(blocker);
             blocker.blocked.add(this);
         }
 
         boolean isStuck() {
-            return missing > 0;
+            return pendingBlockers > 0;
         }
     }
 
@@ -70,19 +70,19 @@ public final class DeadlockSearch {
         DeadlockSearch search = new DeadlockSearch(holdsOf);
         waits.forEach(search::nodeOf);
         search.explore();
-        search.freeAllThatCanGoOn();
+        search.propagateFreeNodes();
         return search.deadlocks();
     }
 
     private Node nodeOf(Wait wait) {
-        return waits.computeIfAbsent(wait, first -> added(new Node(wait, List.of())));
+        return waits.computeIfAbsent(wait, key -> register(new Node(wait, List.of())));
     }
 
     private Node nodeOf(Resource resource) {
-        return resources.computeIfAbsent(resource, first -> added(new Node(null, holdsOf.apply(resource))));
+        return resources.computeIfAbsent(resource, key -> register(new Node(null, holdsOf.apply(resource))));
     }
 
-    private Node added(Node node) {
+    private Node register(Node node) {
         nodes.add(node);
         return node;
     }
@@ -90,10 +90,10 @@ public final class DeadlockSearch {
     private void explore() {
         for (int i = 0; i < nodes.size(); i++) {
             Node node = nodes.get(i);
-            node.holds.forEach(hold -> node.isBlockedBy(nodeOf(hold.holder())));
+            node.holds.forEach(hold -> node.addBlocker(nodeOf(hold.holder())));
             for (Resource wanted : node.wait == null ? List.<Resource>of() : node.wait.wanted()) {
                 Node resource = nodeOf(wanted);
-                node.isBlockedBy(resource);
+                node.addBlocker(resource);
                 if (!resource.isStuck()) {
                     break;
                 }
@@ -101,12 +101,12 @@ public final class DeadlockSearch {
         }
     }
 
-    private void freeAllThatCanGoOn() {
+    private void propagateFreeNodes() {
         Deque<Node> free = new ArrayDeque<>();
         nodes.stream().filter(node -> !node.isStuck()).forEach(free::add);
         while (!free.isEmpty()) {
             for (Node blocked : free.remove().blocked) {
-                if (--blocked.missing == 0) {
+                if (--blocked.pendingBlockers == 0) {
                     free.add(blocked);
                 }
             }

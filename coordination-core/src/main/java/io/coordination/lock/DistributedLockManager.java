@@ -193,7 +193,7 @@ public interface DistributedLockManager extends AutoCloseable {
      * {@return the holder of a resource in this instance, followed by its waiters in order, up to the given number of
      * entries}
      */
-    default List<Acquisition> acquisitions(Resource resource, int most) {
+    default List<Acquisition> acquisitions(Resource resource, int limit) {
         return List.of();
     }
 

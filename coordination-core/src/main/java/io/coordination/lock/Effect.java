@@ -16,7 +16,7 @@ sealed interface Effect {
     }
 
     /** An effect that concerns the waiter of a grant. */
-    sealed interface OfGrant extends Effect {
+    sealed interface GrantEffect extends Effect {
 
         Grant grant();
 
@@ -26,7 +26,7 @@ sealed interface Effect {
         }
     }
 
-    record Ask(LeaseRequest request) implements Effect {}
+    record Acquire(LeaseRequest request) implements Effect {}
 
     record Renew(LeaseRequest request) implements Effect {}
 
@@ -36,7 +36,7 @@ sealed interface Effect {
     /** Notify the callers that are waiting for a release or a minimum hold whether the store has confirmed it. */
     record Confirm(CompletableFuture<Boolean> confirmation, boolean isConfirmed) implements Effect {}
 
-    record Give(Grant grant) implements OfGrant {}
+    record DeliverGrant(Grant grant) implements GrantEffect {}
 
     record Refuse(Waiter waiter, Refusal refusal, Moment at) implements Effect {}
 
@@ -47,13 +47,13 @@ sealed interface Effect {
     record GaveUp(Waiter waiter, Moment at) implements Effect {}
 
     /** Report that a renewal has failed, or got no response, in which case the cause is null. */
-    record AtRisk(Grant grant, @Nullable Throwable cause) implements OfGrant {}
+    record AtRisk(Grant grant, @Nullable Throwable cause) implements GrantEffect {}
 
-    record HeldLong(Grant grant) implements OfGrant {}
+    record HeldLong(Grant grant) implements GrantEffect {}
 
     /** Report that the lease has expired before the store confirmed the minimum hold. */
-    record HoldUnconfirmed(Grant grant) implements OfGrant {}
+    record HoldUnconfirmed(Grant grant) implements GrantEffect {}
 
     /** Report that a grant has ended. Its state shows how. */
-    record Ended(Grant grant) implements OfGrant {}
+    record Ended(Grant grant) implements GrantEffect {}
 }

@@ -24,7 +24,7 @@ final class EffectRunner {
 
     private final LeaseStore store;
     private final Observers<LockObserver> observers;
-    private final Census census;
+    private final LockCounters counters;
     private final WarningLimit riskWarnings;
     private final WarningLimit deadlockWarnings;
     private final Function<Resource, Stripe> stripes;
@@ -32,40 +32,40 @@ final class EffectRunner {
     EffectRunner(
             LeaseStore store,
             List<LockObserver> observers,
-            Census census,
+            LockCounters counters,
             Function<Resource, Stripe> stripes,
             TimeSource time) {
         this.riskWarnings = new WarningLimit(time);
         this.deadlockWarnings = new WarningLimit(time);
         this.store = store;
         this.observers = new Observers<>(observers);
-        this.census = census;
+        this.counters = counters;
         this.stripes = stripes;
     }
 
     void run(Effect effect) {
-        if (Place.takes(effect)) {
+        if (Placeholder.tryHandle(effect)) {
             return;
         }
-        if (effect instanceof Effect.Ask acquire) {
-            ask(acquire.request(), answer -> answered(acquire.request(), answer));
+        if (effect instanceof Effect.Acquire acquire) {
+            requestLease(acquire.request(), answer -> answered(acquire.request(), answer));
         } else if (effect instanceof Effect.Renew renew) {
             renew(renew.request());
         } else if (effect instanceof Effect.Release release) {
             release(release.resource(), release.ticket());
         } else if (effect instanceof Effect.Confirm confirm) {
             confirm.confirmation().complete(confirm.isConfirmed());
-        } else if (effect instanceof Effect.Give give) {
-            give(give.grant());
+        } else if (effect instanceof Effect.DeliverGrant deliverGrant) {
+            deliverGrant(deliverGrant.grant());
         } else if (effect instanceof Effect.Refuse refuse) {
-            census.settled();
-            turnAway(refuse.waiter(), refuse.refusal(), refuse.at());
+            counters.settled();
+            reject(refuse.waiter(), refuse.refusal(), refuse.at());
         } else if (effect instanceof Effect.Waiting waiting) {
             Waiter waiter = waiting.waiter();
             log.debug("{} waits for {} with ticket {}", waiter.holder, waiter.resource, waiter.ticket);
             observers.tell(observer -> observer.waiting(waiter.resource));
         } else if (effect instanceof Effect.GaveUp gaveUp) {
-            census.settled();
+            counters.settled();
             log.debug("{} no longer waits for {}", gaveUp.waiter().holder, gaveUp.waiter().resource);
             notAcquired(gaveUp.waiter(), null, gaveUp.at());
         } else if (effect instanceof Effect.AtRisk atRisk) {
@@ -81,11 +81,11 @@ final class EffectRunner {
 
     // ---- the store
 
-    void ask(LeaseRequest request, Consumer<AcquireAnswer> reply) {
+    void requestLease(LeaseRequest request, Consumer<AcquireAnswer> reply) {
         try {
             store.acquire(request, reply);
-        } catch (RuntimeException broken) {
-            reply.accept(new AcquireAnswer.Unknown(broken));
+        } catch (RuntimeException failure) {
+            reply.accept(new AcquireAnswer.Unknown(failure));
         }
     }
 
@@ -101,8 +101,8 @@ final class EffectRunner {
     private void renew(LeaseRequest request) {
         try {
             store.renew(request, answer -> renewalAnswered(request, answer));
-        } catch (RuntimeException broken) {
-            renewalAnswered(request, new RenewAnswer.Unknown(broken));
+        } catch (RuntimeException failure) {
+            renewalAnswered(request, new RenewAnswer.Unknown(failure));
         }
     }
 
@@ -115,8 +115,8 @@ final class EffectRunner {
     private void release(Resource resource, Ticket ticket) {
         try {
             store.release(resource, ticket, answer -> releaseAnswered(resource, ticket, answer));
-        } catch (RuntimeException broken) {
-            releaseAnswered(resource, ticket, new ReleaseAnswer.Unknown(broken));
+        } catch (RuntimeException failure) {
+            releaseAnswered(resource, ticket, new ReleaseAnswer.Unknown(failure));
         }
     }
 
@@ -131,26 +131,26 @@ final class EffectRunner {
         observers.tell(observer -> observer.permitsRequested(lock, permits));
     }
 
-    private void give(Grant grant) {
+    private void deliverGrant(Grant grant) {
         Waiter waiter = grant.waiter;
-        census.settled();
+        counters.settled();
         if (log.isDebugEnabled()) {
             log.debug("{} granted to {} with token {}", waiter.resource, waiter.holder, grant.token());
         }
         if (!observers.isEmpty()) {
             observers.tell(observer -> observer.acquired(
-                    waiter.resource, grant.token(), between(waiter.since, grant.grantedAt), waiter.told));
+                    waiter.resource, grant.token(), between(waiter.since, grant.grantedAt), waiter.isReported));
         }
         waiter.complete(grant);
     }
 
     /** Rejects a waiter that was never counted, or is no longer counted. */
-    void turnAway(Waiter waiter, Refusal refusal, Moment at) {
+    void reject(Waiter waiter, Refusal refusal, Moment at) {
         log.debug("{} refused to {}: {}", waiter.resource, waiter.holder, refusal);
         if (refusal.deadlock() != null) {
             // Log the cycle, because tryAcquire and skipped calls throw no exception that would show it
             log.atLevel(deadlockWarnings.isAllowed() ? Level.WARN : Level.DEBUG)
-                    .log("{}", refusal.inWords(waiter.resource, between(waiter.since, at)));
+                    .log("{}", refusal.toMessage(waiter.resource, between(waiter.since, at)));
             observers.tell(observer -> observer.deadlocked(waiter.resource));
         }
         notAcquired(waiter, refusal.reason(), at);
@@ -160,7 +160,7 @@ final class EffectRunner {
 
     private void notAcquired(Waiter waiter, LockNotAcquiredException.@Nullable Reason reason, Moment at) {
         observers.tell(
-                observer -> observer.notAcquired(waiter.resource, between(waiter.since, at), waiter.told, reason));
+                observer -> observer.notAcquired(waiter.resource, between(waiter.since, at), waiter.isReported, reason));
     }
 
     private static Duration between(Moment from, Moment to) {
@@ -188,7 +188,7 @@ final class EffectRunner {
                 grant.waiter.resource,
                 grant.token(),
                 grant.waiter.holder,
-                grant.hold().longestHold());
+                grant.hold().effectiveMaximumHold());
     }
 
     private void holdUnconfirmed(Grant grant) {
@@ -203,7 +203,7 @@ final class EffectRunner {
         Waiter waiter = grant.waiter;
         LeaseLoss loss = grant.loss();
         if (loss != null) {
-            log.warn("{} Its holder was {}.", loss.inWords(), loss.holder());
+            log.warn("{} Its holder was {}.", loss.describe(), loss.holder());
             grant.lossListeners().fire(loss);
             observers.tell(observer -> observer.lost(loss));
         } else if (log.isDebugEnabled()) {

@@ -38,19 +38,19 @@ final class Grant implements Outcome {
     /** Null while the waiter's options apply, measured from the time of the grant. */
     private @Nullable ChangedHold changed;
 
-    private record ChangedHold(LockOptions times, long since) {}
+    private record ChangedHold(LockOptions holdOptions, long since) {}
 
     /** Null until work begins under a minimum hold. */
     @Nullable
     StoredHold storedHold;
 
-    boolean warnedOfLongHold;
+    boolean warnedAboutLongHold;
 
     /**
      * Whether the thread that blocked for this grant is assumed to be its holder, because its handle is open and no
      * frame was entered. Not volatile, because it is read only after a long wait.
      */
-    boolean isBare;
+    boolean isFrameless;
 
     /** Created lazily when the deadlock search first needs it. */
     private @Nullable GrantFrames frames;
@@ -68,10 +68,10 @@ final class Grant implements Outcome {
         this.grantedAt = grantedAt;
     }
 
-    void holdFor(LockOptions times, Moment now) {
-        if (!isOver()) {
-            changed = new ChangedHold(times, now.nanos());
-            warnedOfLongHold = false;
+    void holdFor(LockOptions holdOptions, Moment now) {
+        if (!hasEnded()) {
+            changed = new ChangedHold(holdOptions, now.nanos());
+            warnedAboutLongHold = false;
         }
     }
 
@@ -106,7 +106,7 @@ final class Grant implements Outcome {
         return loss;
     }
 
-    boolean isOver() {
+    boolean hasEnded() {
         return state == LeaseState.LOST || state == LeaseState.RELEASED;
     }
 
@@ -147,21 +147,21 @@ final class Grant implements Outcome {
     /** Returns the time, on the monotonic clock, at which the lock needs its next step. */
     long due() {
         if (isLeftToStore()) {
-            return keptUntil();
+            return minimumHoldEnd();
         }
-        long ofLease = waiter.options.renew() ? Math.min(tenure.deadline(), tenure.renewalDue()) : tenure.deadline();
+        long leaseDue = waiter.options.renew() ? Math.min(tenure.deadline(), tenure.renewalDue()) : tenure.deadline();
         if (storedHold != null) {
-            ofLease = Math.min(ofLease, storedHold.due());
+            leaseDue = Math.min(leaseDue, storedHold.due());
         }
-        if (isOver()) {
-            return Math.min(ofLease, keptUntil());
+        if (hasEnded()) {
+            return Math.min(leaseDue, minimumHoldEnd());
         }
-        return Math.min(ofLease, warnedOfLongHold ? heldUntil() : halfOfHold());
+        return Math.min(leaseDue, warnedAboutLongHold ? maximumHoldEnd() : maximumHoldMidpoint());
     }
 
     /** Returns whether only the minimum hold remains, and it needs no further renewal. */
     boolean isLeftToStore() {
-        return storedHold != null && isOver() && !storedHold.needsRenewals();
+        return storedHold != null && hasEnded() && !storedHold.needsRenewals();
     }
 
     /**
@@ -177,21 +177,21 @@ final class Grant implements Outcome {
     }
 
     /** Returns the time until which other waiters are excluded, even if this grant has ended. */
-    long keptUntil() {
+    long minimumHoldEnd() {
         return holdSince() + hold().minimumHold().toNanos();
     }
 
-    long heldUntil() {
-        return holdSince() + hold().longestHold().toNanos();
+    long maximumHoldEnd() {
+        return holdSince() + hold().effectiveMaximumHold().toNanos();
     }
 
-    long halfOfHold() {
-        return holdSince() + hold().longestHold().toNanos() / 2;
+    long maximumHoldMidpoint() {
+        return holdSince() + hold().effectiveMaximumHold().toNanos() / 2;
     }
 
     /** Returns the options that define the minimum and maximum hold. */
     LockOptions hold() {
-        return changed == null ? waiter.options : changed.times;
+        return changed == null ? waiter.options : changed.holdOptions;
     }
 
     private long holdSince() {

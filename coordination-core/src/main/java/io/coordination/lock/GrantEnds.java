@@ -11,17 +11,17 @@ final class GrantEnds {
 
     private GrantEnds() {}
 
-    static void release(Grant held, Moment now, Queue<Effect> effects) {
-        if (!held.isOver()) {
-            held.released(now);
-            effects.add(new Effect.Ended(held));
+    static void release(Grant grant, Moment now, Queue<Effect> effects) {
+        if (!grant.hasEnded()) {
+            grant.released(now);
+            effects.add(new Effect.Ended(grant));
         }
     }
 
-    static void lose(Grant held, LeaseLoss.Reason reason, Moment now, Queue<Effect> effects) {
-        if (!held.isOver()) {
-            held.lost(reason, now);
-            effects.add(new Effect.Ended(held));
+    static void lose(Grant grant, LeaseLoss.Reason reason, Moment now, Queue<Effect> effects) {
+        if (!grant.hasEnded()) {
+            grant.lost(reason, now);
+            effects.add(new Effect.Ended(grant));
         }
     }
 }

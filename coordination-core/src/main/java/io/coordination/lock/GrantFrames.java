@@ -22,7 +22,7 @@ final class GrantFrames {
 
     void add(Thread thread, Entry frame) {
         synchronized (this) {
-            byThread.computeIfAbsent(thread, first -> new LinkedHashSet<>(2)).add(frame);
+            byThread.computeIfAbsent(thread, key -> new LinkedHashSet<>(2)).add(frame);
         }
     }
 

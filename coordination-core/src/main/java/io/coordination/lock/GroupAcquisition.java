@@ -20,10 +20,10 @@ final class GroupAcquisition {
     private final Set<Resource> reentered;
     private final TimeSource time;
     private final Runnable onLoss;
-    private final long began;
+    private final long startedAt;
     private final long waitNanos;
     private final boolean interrupts;
-    private final Map<Resource, Lease> taken = new LinkedHashMap<>();
+    private final Map<Resource, Lease> acquired = new LinkedHashMap<>();
     private final List<Runnable> lossListenerRemovals = new ArrayList<>();
 
     /** The maximum wait of the most recent request. */
@@ -40,33 +40,33 @@ final class GroupAcquisition {
         this.reentered = reentered;
         this.time = time;
         this.onLoss = onLoss;
-        this.began = time.nanos();
+        this.startedAt = time.nanos();
         this.waitNanos = locks.waitAtMost().toNanos();
         this.interrupts = locks.interruptsWhenLost();
         this.nanosLeft = waitNanos;
     }
 
     boolean hasAll() {
-        return taken.size() == locks.resources().size();
+        return acquired.size() == locks.resources().size();
     }
 
     Resource nextResource() {
-        return locks.resources().get(taken.size());
+        return locks.resources().get(acquired.size());
     }
 
     /** Returns the options for the next resource, with the time until the deadline as the maximum wait. */
     LockOptions nextOptions() {
-        if (waitNanos > 0 && !taken.isEmpty()) {
+        if (waitNanos > 0 && !acquired.isEmpty()) {
             // Never zero, because a single attempt waits for the store's response even past the deadline
-            nanosLeft = Math.max(1, waitNanos - (time.nanos() - began));
+            nanosLeft = Math.max(1, waitNanos - (time.nanos() - startedAt));
         }
-        LockOptions options = locks.options().get(taken.size()).withWaitAtMost(Duration.ofNanos(nanosLeft));
+        LockOptions options = locks.options().get(acquired.size()).withWaitAtMost(Duration.ofNanos(nanosLeft));
         return interrupts ? options.withOnLost(OnLost.INTERRUPT) : options;
     }
 
     /** Adds the lease of the next resource. */
     void add(Lease lease) {
-        taken.put(nextResource(), lease);
+        acquired.put(nextResource(), lease);
         if (!hasAll()) {
             watch(lease);
         }
@@ -77,7 +77,7 @@ final class GroupAcquisition {
             // The listener must be removable, because a grant accepts a limited number of listeners and may be
             // re-entered in a loop
             LossListeners listeners = handle.grant().lossListeners();
-            Consumer<LeaseLoss> listener = loss -> lease.onLost(same -> onLoss.run());
+            Consumer<LeaseLoss> listener = loss -> lease.onLost(ignored -> onLoss.run());
             listeners.add(listener);
             lossListenerRemovals.add(() -> listeners.remove(listener));
         } else {
@@ -87,7 +87,7 @@ final class GroupAcquisition {
 
     /** Returns all leases combined into one. Throws {@link LeaseLostException} if one of them has already been lost. */
     Lease finish() {
-        LeaseGroup group = new LeaseGroup(taken);
+        LeaseGroup group = new LeaseGroup(acquired);
         group.throwIfLost();
         lossListenerRemovals.forEach(Runnable::run);
         return group;
@@ -97,15 +97,15 @@ final class GroupAcquisition {
      * Closes the leases without their minimum hold, because no work was done under them. The result serves only to
      * await the releases.
      */
-    Lease giveBack() {
+    Lease releaseAll() {
         lossListenerRemovals.forEach(Runnable::run);
-        for (int i = taken.size() - 1; i >= 0; i--) {
+        for (int i = acquired.size() - 1; i >= 0; i--) {
             Resource resource = locks.resources().get(i);
-            if (taken.get(resource) instanceof LeaseHandle handle && !reentered.contains(resource)) {
+            if (acquired.get(resource) instanceof LeaseHandle handle && !reentered.contains(resource)) {
                 handle.closeUnused();
             }
         }
-        LeaseGroup group = new LeaseGroup(taken);
+        LeaseGroup group = new LeaseGroup(acquired);
         group.close();
         return group;
     }
@@ -114,7 +114,7 @@ final class GroupAcquisition {
     @Nullable
     LeaseLostException loss() {
         try {
-            new LeaseGroup(taken).throwIfLost();
+            new LeaseGroup(acquired).throwIfLost();
             return null;
         } catch (LeaseLostException lost) {
             return lost;
@@ -127,9 +127,9 @@ final class GroupAcquisition {
      */
     LockNotAcquiredException explain(LockNotAcquiredException refused) {
         if (isStoreFailure(refused) && refused.getCause() instanceof TimeoutException && nanosLeft < waitNanos / 2) {
-            Refusal late = Refusal.busy(null)
-                    .withBottleneck("The preceding locks in the same call (" + taken.size() + " of " + locks.resources().size() + ") took most of that time. Raise wait-at-most, or lock fewer resources in one call.");
-            return new LockNotAcquiredException(refused.resource(), late, Duration.ofNanos(time.nanos() - began));
+            Refusal busy = Refusal.busy(null)
+                    .withBottleneck("The preceding locks in the same call (" + acquired.size() + " of " + locks.resources().size() + ") took most of that time. Raise wait-at-most, or lock fewer resources in one call.");
+            return new LockNotAcquiredException(refused.resource(), busy, Duration.ofNanos(time.nanos() - startedAt));
         }
         return refused;
     }

@@ -17,8 +17,8 @@ record GuardedLeases(@Nullable LeaseGuard guard) {
             if (check != null) {
                 check.get();
             }
-        } catch (ExecutionException failed) {
-            throw failed.getCause() instanceof RuntimeException refusal ? refusal : new IllegalStateException(failed);
+        } catch (ExecutionException failure) {
+            throw failure.getCause() instanceof RuntimeException refusal ? refusal : new IllegalStateException(failure);
         }
     }
 
@@ -28,12 +28,12 @@ record GuardedLeases(@Nullable LeaseGuard guard) {
         if (guard == null || waiter.isDone() || !guard.guards(waiter.resource.name())) {
             return waiter.get();
         }
-        Runnable over =
+        Runnable endWait =
                 guard.waits(reason -> refuse.accept(waiter, Refusal.busy(null).withBottleneck(reason)));
         try {
             return waiter.get();
         } finally {
-            over.run();
+            endWait.run();
         }
     }
 

@@ -17,21 +17,21 @@ final class HoldLimit {
     /** Lock names may contain ids, so no warnings are logged beyond this many names. */
     private static final int MAXIMUM_WARNINGS = 100;
 
-    private final Duration longestLease;
+    private final Duration maxLease;
     private final Set<String> warnedNames = ConcurrentHashMap.newKeySet();
 
-    HoldLimit(Duration longestLease) {
-        this.longestLease = longestLease;
+    HoldLimit(Duration maxLease) {
+        this.maxLease = maxLease;
     }
 
     /** See {@link LeaseStore#longestLease}. */
-    Duration longestRenewal(Grant grant) {
-        return longestLease.compareTo(LockOptions.LONGEST) < 0 ? grant.tenure.lease : LockOptions.LONGEST;
+    Duration maxRenewal(Grant grant) {
+        return maxLease.compareTo(LockOptions.LONGEST) < 0 ? grant.tenure.lease : LockOptions.LONGEST;
     }
 
     void warnIfExceeded(Grant grant, Duration minimumHold) {
         String name = grant.waiter.requested.name();
-        if (minimumHold.compareTo(longestRenewal(grant)) > 0
+        if (minimumHold.compareTo(maxRenewal(grant)) > 0
                 && warnedNames.size() < MAXIMUM_WARNINGS
                 && warnedNames.add(name)) {
             log.warn(
@@ -40,7 +40,7 @@ final class HoldLimit {
                             + " or make both the lease and coordination.peers.grant at least as long as the hold.",
                     name,
                     minimumHold,
-                    longestRenewal(grant));
+                    maxRenewal(grant));
         }
     }
 }

@@ -103,9 +103,9 @@ final class LeaseGroup implements Lease {
         Map<Resource, Lease> handles = new LinkedHashMap<>();
         try {
             byResource.forEach((resource, lease) -> handles.put(resource, lease.reenter()));
-        } catch (RuntimeException failed) {
+        } catch (RuntimeException failure) {
             handles.values().forEach(Lease::close);
-            throw failed;
+            throw failure;
         }
         return new LeaseGroup(handles);
     }
@@ -118,13 +118,13 @@ final class LeaseGroup implements Lease {
             for (Lease lease : leases) {
                 frames.push(lease.enter());
             }
-        } catch (RuntimeException | Error failed) {
+        } catch (RuntimeException | Error failure) {
             try {
                 leave(frames);
             } catch (LeaseLostException lost) {
-                failed.addSuppressed(lost);
+                failure.addSuppressed(lost);
             }
-            throw failed;
+            throw failure;
         }
         ThreadFrames.setCurrent(frames.getFirst(), this);
         return () -> leave(frames);

@@ -42,7 +42,7 @@ final class LeaseHandle implements Lease {
     private volatile int closed;
 
     /** Counts the closed handles of the thread that blocked to acquire this handle. Null if no thread blocked. */
-    private @Nullable AtomicInteger closedOfThread;
+    private @Nullable AtomicInteger threadClosedCount;
 
     /**
      * The parts of a manager that its handles use.
@@ -102,11 +102,11 @@ final class LeaseHandle implements Lease {
 
     @Override
     public LeaseState state() {
-        if (!grant.isOver() && !isClosed()) {
+        if (!grant.hasEnded() && !isClosed()) {
             Moment now = manager.time.now();
-            if (grant.tenure.isOver(now)) {
+            if (grant.tenure.isExpired(now)) {
                 // The loss is final, even if the clock later moves back
-                step((lock, later) -> lock.loseIfOver(now));
+                step((lock, later) -> lock.expireIfDue(now));
             }
         }
         LeaseState state = grant.state();
@@ -136,19 +136,19 @@ final class LeaseHandle implements Lease {
     @Override
     public void onLost(Consumer<? super LeaseLoss> listener) {
         Objects.requireNonNull(listener, "listener");
-        Runnable callback = manager.callbacks.apply(() -> tell(listener, Objects.requireNonNull(grant.loss())));
+        Runnable callback = manager.callbacks.apply(() -> notifyListener(listener, Objects.requireNonNull(grant.loss())));
         grant.lossListeners().add(loss -> callback.run());
     }
 
     @Override
     public void holdFor(Duration atLeast, Duration atMost) {
-        LockOptions times = grant.waiter.options.withMinimumHold(atLeast).withMaximumHold(atMost);
+        LockOptions options = grant.waiter.options.withMinimumHold(atLeast).withMaximumHold(atMost);
         ensureHeld();
         step((lock, now) -> {
             // The timer may be late, and a maximum hold that has passed must not be extended
             lock.tick(now);
-            grant.holdFor(times, now);
-            lock.storeHold(grant, manager.holdLimit.longestRenewal(grant), now);
+            grant.holdFor(options, now);
+            lock.storeHold(grant, manager.holdLimit.maxRenewal(grant), now);
         });
         ensureHeld();
         manager.holdLimit.warnIfExceeded(grant, atLeast);
@@ -161,7 +161,7 @@ final class LeaseHandle implements Lease {
     void storeHold() {
         Duration minimumHold = grant.waiter.options.minimumHold();
         if (!minimumHold.isZero()) {
-            step((lock, now) -> lock.storeHold(grant, manager.holdLimit.longestRenewal(grant), now));
+            step((lock, now) -> lock.storeHold(grant, manager.holdLimit.maxRenewal(grant), now));
             manager.holdLimit.warnIfExceeded(grant, minimumHold);
         }
     }
@@ -191,7 +191,7 @@ final class LeaseHandle implements Lease {
     LeaseFrame push(OnLost onLost) {
         // From now on, only frames identify the holding thread: a lease that outlives its frame belongs to asynchronous
         // work
-        grant.isBare = false;
+        grant.isFrameless = false;
         return manager.frames.push(this, onLost);
     }
 
@@ -217,7 +217,7 @@ final class LeaseHandle implements Lease {
 
     /** Like {@link #closeUnused}, but also ends the minimum hold of a grant that has already ended. */
     void closeWithoutHold() {
-        if (closeHandle() || grant.isOver()) {
+        if (closeHandle() || grant.hasEnded()) {
             step((lock, now) -> lock.giveUp(grant.waiter, now));
         }
     }
@@ -228,7 +228,7 @@ final class LeaseHandle implements Lease {
         try {
             return confirmation.get(CONFIRMATION_TIMEOUT, TimeUnit.NANOSECONDS);
         } catch (InterruptedException interrupted) {
-            boolean isReleased = bounded(confirmation).join();
+            boolean isReleased = withTimeout(confirmation).join();
             InterruptibleThread.interruptAgain();
             return isReleased;
         } catch (ExecutionException | TimeoutException unconfirmed) {
@@ -247,14 +247,14 @@ final class LeaseHandle implements Lease {
         // The caller's stages must not run on the store's threads
         CompletableFuture<Boolean> result = new CompletableFuture<>();
         Runnable callback = manager.callbacks.apply(() -> result.complete(confirmation.join()));
-        Object unused = bounded(confirmation).thenRun(callback).exceptionally(rejected -> {
+        Object unused = withTimeout(confirmation).thenRun(callback).exceptionally(rejected -> {
             result.complete(confirmation.join());
             return null;
         });
         return result;
     }
 
-    private static CompletableFuture<Boolean> bounded(CompletableFuture<Boolean> confirmation) {
+    private static CompletableFuture<Boolean> withTimeout(CompletableFuture<Boolean> confirmation) {
         return Callbacks.completeOnTimeout(confirmation, false, CONFIRMATION_TIMEOUT, TimeUnit.NANOSECONDS);
     }
 
@@ -266,7 +266,7 @@ final class LeaseHandle implements Lease {
                 return lock.confirmation(ended);
             });
         }
-        return grant.isOver()
+        return grant.hasEnded()
                 ? stripe.step(resource(), grant, (lock, ended, now) -> lock.confirmation(ended))
                 : Releases.NONE_PENDING;
     }
@@ -276,11 +276,11 @@ final class LeaseHandle implements Lease {
     }
 
     /** Marks the calling thread as the holder before it receives the handle. */
-    void belongsToCallingThread() {
-        closedOfThread = manager.frames.countHandle();
+    void assignToCallingThread() {
+        threadClosedCount = manager.frames.countHandle();
         // A permit may be granted before its caller has started to block
         grant.waiter.thread = RunningBody.thread();
-        grant.isBare = true;
+        grant.isFrameless = true;
     }
 
     /** Returns true if this call closed the last handle of the grant. */
@@ -288,9 +288,9 @@ final class LeaseHandle implements Lease {
         if (!CLOSED.compareAndSet(this, 0, 1)) {
             return false;
         }
-        if (closedOfThread != null) {
-            grant.isBare = false;
-            closedOfThread.incrementAndGet();
+        if (threadClosedCount != null) {
+            grant.isFrameless = false;
+            threadClosedCount.incrementAndGet();
         }
         return grant.closeHandle();
     }
@@ -307,11 +307,11 @@ final class LeaseHandle implements Lease {
         return grant;
     }
 
-    private static void tell(Consumer<? super LeaseLoss> listener, LeaseLoss loss) {
+    private static void notifyListener(Consumer<? super LeaseLoss> listener, LeaseLoss loss) {
         try {
             listener.accept(loss);
-        } catch (RuntimeException broken) {
-            log.error("A listener for the loss of a lease failed. {}", loss.inWords(), broken);
+        } catch (RuntimeException failure) {
+            log.error("A listener for the loss of a lease failed. {}", loss.describe(), failure);
         }
     }
 

@@ -13,14 +13,14 @@ public record LeaseLoss(Resource resource, FencingToken token, Holder holder, Re
         /** The lease was ended by {@link DistributedLockManager#revoke}. */
         REVOKED("it was revoked");
 
-        private final String words;
+        private final String description;
 
-        Reason(String words) {
-            this.words = words;
+        Reason(String description) {
+            this.description = description;
         }
     }
 
-    String inWords() {
-        return "The lease on " + resource + " with token " + token + " was lost: " + reason.words + ".";
+    String describe() {
+        return "The lease on " + resource + " with token " + token + " was lost: " + reason.description + ".";
     }
 }

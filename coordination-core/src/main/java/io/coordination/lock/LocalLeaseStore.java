@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class LocalLeaseStore implements LeaseStore, WakeUps {
 
     /** The number of records at which unused records are first evicted. */
-    static final int FIRST_LOOK = 256;
+    static final int INITIAL_SWEEP_THRESHOLD = 256;
 
     private static final ReleaseAnswer RELEASED = new ReleaseAnswer.Released();
 
@@ -28,18 +28,18 @@ public final class LocalLeaseStore implements LeaseStore, WakeUps {
     private final HybridClock bases = new HybridClock();
     private final ConcurrentHashMap<Resource, LocalRecord> records = new ConcurrentHashMap<>();
     private final List<Consumer<? super Resource>> listeners = new CopyOnWriteArrayList<>();
-    private final int firstLook;
-    private final AtomicInteger lookAt;
+    private final int initialSweepThreshold;
+    private final AtomicInteger sweepThreshold;
 
     /** Creates a store that measures leases with {@code time}, which the managers must also use. */
     public LocalLeaseStore(TimeSource time) {
-        this(time, FIRST_LOOK);
+        this(time, INITIAL_SWEEP_THRESHOLD);
     }
 
-    LocalLeaseStore(TimeSource time, int firstLook) {
+    LocalLeaseStore(TimeSource time, int initialSweepThreshold) {
         this.time = time;
-        this.firstLook = firstLook;
-        this.lookAt = new AtomicInteger(firstLook);
+        this.initialSweepThreshold = initialSweepThreshold;
+        this.sweepThreshold = new AtomicInteger(initialSweepThreshold);
     }
 
     @Override
@@ -47,10 +47,10 @@ public final class LocalLeaseStore implements LeaseStore, WakeUps {
         // The wall clock only seeds the token, and the request has just read it
         Moment now = new Moment(time.nanos(), request.sentAt().micros());
         Permit first = request.permit();
-        reply.accept(first == null ? take(request, now) : search(request, first, now));
+        reply.accept(first == null ? acquireSingle(request, now) : search(request, first, now));
     }
 
-    private AcquireAnswer take(LeaseRequest request, Moment now) {
+    private AcquireAnswer acquireSingle(LeaseRequest request, Moment now) {
         return withRecord(request.resource(), now, record -> record.acquire(request, now, bases));
     }
 
@@ -75,11 +75,11 @@ public final class LocalLeaseStore implements LeaseStore, WakeUps {
         while (true) {
             LocalRecord record = records.get(resource);
             if (record == null) {
-                forgetSomeIfGrown(now);
+                sweepIfNeeded(now);
                 record = records.computeIfAbsent(resource, absent -> new LocalRecord());
             }
             synchronized (record) {
-                if (!record.forgotten) {
+                if (!record.isEvicted) {
                     return step.apply(record);
                 }
             }
@@ -126,17 +126,17 @@ public final class LocalLeaseStore implements LeaseStore, WakeUps {
 
     /** Returns null for a manager with a different time source. */
     @Nullable
-    FastPath fastPath(TimeSource ofManager) {
-        return ofManager.equals(time) ? new WithinStep() : null;
+    FastPath fastPath(TimeSource managerTime) {
+        return managerTime.equals(time) ? new LocalFastPath() : null;
     }
 
-    private final class WithinStep implements FastPath {
+    private final class LocalFastPath implements FastPath {
 
         @Override
         public long tryAcquire(Waiter waiter, Moment now) {
             LocalRecord record = records.get(waiter.resource);
             if (record == null) {
-                if (records.size() >= lookAt.get()) {
+                if (records.size() >= sweepThreshold.get()) {
                     // Sweeping all records takes too long for a step
                     return 0;
                 }
@@ -160,19 +160,19 @@ public final class LocalLeaseStore implements LeaseStore, WakeUps {
     }
 
     /** Scans all records, but rarely enough that the amortized cost per new record is constant. */
-    private void forgetSomeIfGrown(Moment now) {
-        int limit = lookAt.get();
-        if (records.size() < limit || !lookAt.compareAndSet(limit, Integer.MAX_VALUE)) {
+    private void sweepIfNeeded(Moment now) {
+        int limit = sweepThreshold.get();
+        if (records.size() < limit || !sweepThreshold.compareAndSet(limit, Integer.MAX_VALUE)) {
             return;
         }
         records.forEach((resource, record) -> {
             synchronized (record) {
                 if (record.isEmpty(now)) {
-                    record.forgotten = true;
+                    record.isEvicted = true;
                     records.remove(resource, record);
                 }
             }
         });
-        lookAt.set(Math.max(firstLook, 2 * records.size()));
+        sweepThreshold.set(Math.max(initialSweepThreshold, 2 * records.size()));
     }
 }

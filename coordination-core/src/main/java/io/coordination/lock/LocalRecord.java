@@ -14,12 +14,12 @@ final class LocalRecord {
     static final long RESERVATION = Duration.ofMillis(250).toNanos();
 
     /** How long a waiter keeps its place in the queue after its retry is due. */
-    private static final long PATIENCE = Duration.ofSeconds(1).toNanos();
+    private static final long WAITER_GRACE_PERIOD = Duration.ofSeconds(1).toNanos();
 
     private @Nullable Ticket owner;
     private @Nullable Holder holder;
     private long base;
-    private long until;
+    private long leaseEnd;
 
     /**
      * The time since which the lease has been free, or reserved for the current first waiter. Relevant only if there is
@@ -28,7 +28,7 @@ final class LocalRecord {
     private long freeSince;
 
     /** Whether the store has evicted this record, in which case the caller must look up a new one. */
-    boolean forgotten;
+    boolean isEvicted;
 
     /** Waiting requests, with the time at which each one expires. */
     private final TreeMap<Ticket, Long> queue = new TreeMap<>();
@@ -37,7 +37,7 @@ final class LocalRecord {
         expire(now);
         Ticket ticket = request.ticket();
         if (owns(ticket)) {
-            prolong(request.lease(), now);
+            extend(request.lease(), now);
             return granted(request);
         }
         if (isFree() && isNext(ticket, now)) {
@@ -45,9 +45,9 @@ final class LocalRecord {
             grant(ticket, request.holder(), request.lease(), now, bases);
             return granted(request);
         }
-        long askAgain = isFree() ? freeSince + RESERVATION : until;
-        queue.put(ticket, askAgain + PATIENCE);
-        Duration remaining = Duration.ofNanos(Math.max(0, askAgain - now.nanos()));
+        long retryAt = isFree() ? freeSince + RESERVATION : leaseEnd;
+        queue.put(ticket, retryAt + WAITER_GRACE_PERIOD);
+        Duration remaining = Duration.ofNanos(Math.max(0, retryAt - now.nanos()));
         return new AcquireAnswer.Busy(remaining, isFree() || holder == null ? null : holder.toString());
     }
 
@@ -59,7 +59,7 @@ final class LocalRecord {
 
     /** See {@link FastPath#tryAcquire}. */
     long tryAcquire(Waiter waiter, Moment now, HybridClock bases) {
-        if (forgotten || !isFree() || !queue.isEmpty()) {
+        if (isEvicted || !isFree() || !queue.isEmpty()) {
             return 0;
         }
         grant(waiter.ticket, waiter.holder, waiter.options.lease(), now, bases);
@@ -80,7 +80,7 @@ final class LocalRecord {
         if (!owns(request.ticket())) {
             return new RenewAnswer.NotHeld();
         }
-        prolong(request.lease(), now);
+        extend(request.lease(), now);
         return new RenewAnswer.Renewed(request.sentAt(), othersWait(request.ticket()));
     }
 
@@ -134,23 +134,23 @@ final class LocalRecord {
         return true;
     }
 
-    private void grant(Ticket ticket, Holder to, Duration lease, Moment now, HybridClock bases) {
+    private void grant(Ticket ticket, Holder newHolder, Duration lease, Moment now, HybridClock bases) {
         owner = ticket;
-        holder = to;
+        holder = newHolder;
         base = bases.next(now.micros());
-        until = 0;
-        prolong(lease, now);
+        leaseEnd = 0;
+        extend(lease, now);
     }
 
     /** Extends the lease, but never shortens it. */
-    private void prolong(Duration lease, Moment now) {
-        until = Math.max(until, now.nanos() + lease.toNanos());
+    private void extend(Duration lease, Moment now) {
+        leaseEnd = Math.max(leaseEnd, now.nanos() + lease.toNanos());
     }
 
     private void expire(Moment now) {
-        if (owner != null && until <= now.nanos()) {
+        if (owner != null && leaseEnd <= now.nanos()) {
             owner = null;
-            freeSince = until;
+            freeSince = leaseEnd;
         }
     }
 

@@ -24,7 +24,7 @@ public final class LockManagerBuilder {
     private String nodeId = "local";
     private HybridClock clock = new HybridClock();
     private @Nullable ProcessId process;
-    private @Nullable LeaseStore givenStore;
+    private @Nullable LeaseStore configuredStore;
     final List<LockObserver> observers = new ArrayList<>();
     final List<LockedWorkListener> workListeners = new ArrayList<>();
 
@@ -72,7 +72,7 @@ public final class LockManagerBuilder {
      * Sets the store that grants leases. If it implements {@link WakeUps}, it is also the default source of wake-ups.
      */
     public LockManagerBuilder store(LeaseStore value) {
-        givenStore = Objects.requireNonNull(value, "store");
+        configuredStore = Objects.requireNonNull(value, "store");
         return this;
     }
 
@@ -168,11 +168,11 @@ public final class LockManagerBuilder {
     }
 
     public DistributedLockManager build() {
-        LeaseStore store = givenStore != null ? givenStore : new LocalLeaseStore(timeSource);
+        LeaseStore store = configuredStore != null ? configuredStore : new LocalLeaseStore(timeSource);
         // Share the store, so that a second manager from this builder competes with the first
-        givenStore = store;
-        if (wakeUps == null && store instanceof WakeUps own) {
-            wakeUps = own;
+        configuredStore = store;
+        if (wakeUps == null && store instanceof WakeUps storeWakeUps) {
+            wakeUps = storeWakeUps;
         }
         ProcessId self = process != null
                 ? process
@@ -188,9 +188,9 @@ public final class LockManagerBuilder {
         return manager instanceof StripedLockManager built ? Optional.of(built.blockedHolders) : Optional.empty();
     }
 
-    private static int requirePositive(String what, int value) {
+    private static int requirePositive(String name, int value) {
         if (value <= 0) {
-            throw new IllegalArgumentException(what + " must be positive, but was " + value + ".");
+            throw new IllegalArgumentException(name + " must be positive, but was " + value + ".");
         }
         return value;
     }

@@ -23,7 +23,7 @@ public class LockNotAcquiredException extends CoordinationException {
     private final Reason reason;
 
     LockNotAcquiredException(Resource resource, Refusal refusal, Duration waited) {
-        super(LogText.of(refusal.inWords(resource, waited)), refusal.cause());
+        super(LogText.of(refusal.toMessage(resource, waited)), refusal.cause());
         this.resource = resource;
         this.reason = refusal.reason();
     }

@@ -37,7 +37,7 @@ public record LockOptions(
     /** The maximum number of permits. */
     public static final int MAXIMUM_PERMITS = 1_000;
 
-    private static final Duration SHORTEST_LEASE = Duration.ofMillis(1);
+    private static final Duration MIN_LEASE = Duration.ofMillis(1);
 
     private static final LockOptions DEFAULTS = new LockOptions(
             Duration.ofSeconds(30),
@@ -51,19 +51,19 @@ public record LockOptions(
 
     public LockOptions {
         requirePositive("lease", lease);
-        if (lease.compareTo(SHORTEST_LEASE) < 0) {
+        if (lease.compareTo(MIN_LEASE) < 0) {
             throw new IllegalArgumentException("lease must be at least 1 ms, but was " + lease + ".");
         }
         requirePositive("retryInterval", retryInterval);
         requirePositive("maximumHold", maximumHold);
         Objects.requireNonNull(onLost, "onLost");
         if (waitAtMost != null) {
-            requireAtMostLongest("waitAtMost", waitAtMost);
+            requireWithinMaximum("waitAtMost", waitAtMost);
             if (waitAtMost.isNegative()) {
                 throw new IllegalArgumentException("waitAtMost must not be negative, but was " + waitAtMost + ". Zero tries once; null means retryInterval times maxRetries.");
             }
         }
-        requireAtMostLongest("minimumHold", minimumHold);
+        requireWithinMaximum("minimumHold", minimumHold);
         if (minimumHold.isNegative()) {
             throw new IllegalArgumentException("minimumHold must not be negative, but was " + minimumHold + ".");
         }
@@ -139,7 +139,7 @@ public record LockOptions(
     }
 
     /** Returns the maximum time for which a lease is held while its holder is still running. */
-    Duration longestHold() {
+    Duration effectiveMaximumHold() {
         return minimumHold.compareTo(maximumHold) > 0 ? minimumHold : maximumHold;
     }
 
@@ -152,17 +152,17 @@ public record LockOptions(
                 LONGEST.toNanos(), Math.multiplyExact(retryInterval.toNanos() / 1_000, (long) maxRetries) * 1_000);
     }
 
-    private static void requirePositive(String what, Duration value) {
-        requireAtMostLongest(what, value);
+    private static void requirePositive(String name, Duration value) {
+        requireWithinMaximum(name, value);
         if (value.isNegative() || value.isZero()) {
-            throw new IllegalArgumentException(what + " must be positive, but was " + value + ".");
+            throw new IllegalArgumentException(name + " must be positive, but was " + value + ".");
         }
     }
 
-    private static void requireAtMostLongest(String what, Duration value) {
-        Objects.requireNonNull(value, what);
+    private static void requireWithinMaximum(String name, Duration value) {
+        Objects.requireNonNull(value, name);
         if (value.compareTo(LONGEST) > 0) {
-            throw new IllegalArgumentException(what + " must be at most 365 days, but was " + value + ".");
+            throw new IllegalArgumentException(name + " must be at most 365 days, but was " + value + ".");
         }
     }
 }

@@ -19,11 +19,11 @@ import org.jspecify.annotations.Nullable;
  * Reads the resources that a manager holds and waits for. Each held permit has its own status, whereas callers that are
  * waiting for any permit are reported under the lock.
  */
-record LockStatuses(TimeSource time, List<Stripe> all, Function<Resource, Stripe> stripes, PermitQueues permits) {
+record LockStatuses(TimeSource time, List<Stripe> allStripes, Function<Resource, Stripe> stripes, PermitQueues permits) {
 
     List<LockStatus> locks() {
         Map<Resource, LockStatus> found = new HashMap<>();
-        all.forEach(stripe -> stripe.forEach((resource, lock) -> found.put(resource, status(resource, lock))));
+        allStripes.forEach(stripe -> stripe.forEach((resource, lock) -> found.put(resource, status(resource, lock))));
         permits.locks().forEach(lock -> found.put(lock, withCallersForPermits(lock, found.get(lock))));
         return found.values().stream().filter(LockStatuses::isInUse).collect(Collectors.toCollection(ArrayList::new));
     }
@@ -40,7 +40,7 @@ record LockStatuses(TimeSource time, List<Stripe> all, Function<Resource, Stripe
                 each.holder, each.thread, false, Duration.ofNanos(Math.max(0, now - each.since.nanos())));
         Object unused = stripes.apply(resource).read(resource, lock -> {
             Grant grant = lock.held();
-            if (grant != null && !grant.isOver() && maximum > 0) {
+            if (grant != null && !grant.hasEnded() && maximum > 0) {
                 Duration held = Duration.ofNanos(Math.max(0, now - grant.grantedAt.nanos()));
                 found.add(new Acquisition(grant.waiter.holder, grant.waiter.thread, true, held));
             }
@@ -56,9 +56,9 @@ record LockStatuses(TimeSource time, List<Stripe> all, Function<Resource, Stripe
 
     List<PermitStatus> permitsInUse() {
         Map<Resource, PermitStatus> found = new HashMap<>();
-        all.forEach(stripe -> stripe.forEach((resource, lock) -> {
+        allStripes.forEach(stripe -> stripe.forEach((resource, lock) -> {
             Grant grant = lock.held();
-            if (grant != null && grant.waiter.options.permits() > 1 && !(grant.waiter instanceof Place)) {
+            if (grant != null && grant.waiter.options.permits() > 1 && !(grant.waiter instanceof Placeholder)) {
                 count(grant.waiter, 1, 0, found);
             }
         }));
@@ -82,7 +82,7 @@ record LockStatuses(TimeSource time, List<Stripe> all, Function<Resource, Stripe
         AcquireAnswer.Busy busy = lock.heldElsewhere();
         return new LockStatus(
                 resource,
-                grant == null || grant.waiter instanceof Place ? null : held(grant, time.now()),
+                grant == null || grant.waiter instanceof Placeholder ? null : held(grant, time.now()),
                 (int) callers(lock).count(),
                 busy == null ? null : busy.holder(),
                 busy == null ? null : busy.elsewhere());
@@ -97,7 +97,7 @@ record LockStatuses(TimeSource time, List<Stripe> all, Function<Resource, Stripe
     }
 
     private static Stream<Waiter> callers(ResourceLock lock) {
-        return lock.waiters.queue.stream().filter(waiter -> !(waiter instanceof Place));
+        return lock.waiters.queue.stream().filter(waiter -> !(waiter instanceof Placeholder));
     }
 
     private static boolean isInUse(LockStatus status) {
@@ -112,6 +112,6 @@ record LockStatuses(TimeSource time, List<Stripe> all, Function<Resource, Stripe
                 Instant.EPOCH.plus(grant.grantedAt.micros(), ChronoUnit.MICROS),
                 Duration.ofNanos(now.nanos() - grant.grantedAt.nanos()),
                 hold != null && grant.isLeftToStore() ? hold.remaining(now) : grant.tenure.remaining(now),
-                grant.isOver() ? LeaseState.RELEASED : grant.state());
+                grant.hasEnded() ? LeaseState.RELEASED : grant.state());
     }
 }

@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
 final class LossListeners {
 
     /** A lease normally has a few listeners; thousands indicate a leak in the caller. */
-    static final int MOST = 1_000;
+    static final int MAX_LISTENERS = 1_000;
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
 
@@ -20,18 +20,18 @@ final class LossListeners {
 
     /** Calls the listener immediately if the lease is already lost. */
     void add(Consumer<? super LeaseLoss> listener) {
-        LeaseLoss happened;
+        LeaseLoss knownLoss;
         synchronized (this) {
-            happened = loss;
-            if (happened == null) {
-                if (listeners.size() == MOST) {
-                    throw new IllegalStateException("A lease must not have more than " + MOST + " loss listeners. Register one per lease, not one per use.");
+            knownLoss = loss;
+            if (knownLoss == null) {
+                if (listeners.size() == MAX_LISTENERS) {
+                    throw new IllegalStateException("A lease must not have more than " + MAX_LISTENERS + " loss listeners. Register one per lease, not one per use.");
                 }
                 listeners.add(listener);
             }
         }
-        if (happened != null) {
-            listener.accept(happened);
+        if (knownLoss != null) {
+            listener.accept(knownLoss);
         }
     }
 
@@ -41,18 +41,18 @@ final class LossListeners {
         }
     }
 
-    void fire(LeaseLoss happened) {
+    void fire(LeaseLoss knownLoss) {
         List<Consumer<? super LeaseLoss>> toCall;
         synchronized (this) {
-            loss = happened;
+            loss = knownLoss;
             toCall = List.copyOf(listeners);
             listeners.clear();
         }
         for (Consumer<? super LeaseLoss> listener : toCall) {
             try {
-                listener.accept(happened);
-            } catch (RuntimeException failed) {
-                log.error("Failed to notify a listener: {}", happened.inWords(), failed);
+                listener.accept(knownLoss);
+            } catch (RuntimeException failure) {
+                log.error("Failed to notify a listener: {}", knownLoss.describe(), failure);
             }
         }
     }

@@ -23,15 +23,15 @@ final class MinimumHolds {
     private MinimumHolds() {}
 
     /** Called when the work begins, or when the holder has changed its hold. */
-    static void begin(Grant held, Duration longestRenewal, Moment now, Queue<Effect> effects) {
-        if (held.isOver()) {
+    static void begin(Grant held, Duration maxRenewal, Moment now, Queue<Effect> effects) {
+        if (held.hasEnded()) {
             return;
         }
-        if (held.storedHold == null && held.keptUntil() > now.nanos()) {
-            held.storedHold = new StoredHold(held.tenure, longestRenewal, now);
+        if (held.storedHold == null && held.minimumHoldEnd() > now.nanos()) {
+            held.storedHold = new StoredHold(held.tenure, maxRenewal, now);
         }
         if (held.storedHold != null) {
-            held.storedHold.endAt(held.keptUntil(), now);
+            held.storedHold.endAt(held.minimumHoldEnd(), now);
             tick(held, now, effects);
         }
     }
@@ -46,7 +46,7 @@ final class MinimumHolds {
         }
     }
 
-    static void answered(Grant held, LeaseRequest request, RenewAnswer answer, Queue<Effect> effects) {
+    static void onRenewAnswer(Grant held, LeaseRequest request, RenewAnswer answer, Queue<Effect> effects) {
         StoredHold hold = held.storedHold;
         if (hold == null) {
             return;
@@ -60,7 +60,7 @@ final class MinimumHolds {
     }
 
     /** Called when the work has ended before the hold has elapsed. */
-    static void rest(Grant ended, Moment now, Queue<Effect> effects) {
+    static void onWorkEnded(Grant ended, Moment now, Queue<Effect> effects) {
         if (ended.storedHold != null) {
             ended.storedHold.forgetIfRenewedSince();
             ended.storedHold.retryUnlessOutstanding(now);
@@ -71,8 +71,8 @@ final class MinimumHolds {
     /**
      * Returns a future that completes when the store responds to the hold, or immediately if no response is pending.
      */
-    static CompletableFuture<Boolean> confirmation(Grant resting) {
-        StoredHold hold = resting.storedHold;
+    static CompletableFuture<Boolean> confirmation(Grant idleGrant) {
+        StoredHold hold = idleGrant.storedHold;
         if (hold == null || hold.isConfirmed() || hold.requestedUntil() == 0) {
             return Releases.NONE_PENDING;
         }
@@ -97,21 +97,21 @@ final class MinimumHolds {
     }
 
     /** Whether the hold has elapsed according to the wall clock. That clock may be wrong, so the store must decide. */
-    static boolean mayHavePassed(Grant resting, Moment now) {
-        return resting.storedHold != null && resting.storedHold.hasPassedByAnyClock(now);
+    static boolean mayHavePassed(Grant idleGrant, Moment now) {
+        return idleGrant.storedHold != null && idleGrant.storedHold.hasPassedByAnyClock(now);
     }
 
     /**
      * Called when this process shuts down. Writes as much of the hold as the store can keep, and returns whether the
      * lock can be left to the store.
      */
-    static boolean leave(Grant resting, Moment now, Queue<Effect> effects) {
-        StoredHold hold = resting.storedHold;
+    static boolean onShutdown(Grant idleGrant, Moment now, Queue<Effect> effects) {
+        StoredHold hold = idleGrant.storedHold;
         if (hold != null && !hold.isShuttingDown) {
             hold.isShuttingDown = true;
-            hold.limitToLongestRenewal(now);
+            hold.limitToMaxRenewal(now);
             hold.retryUnlessOutstanding(now);
-            tick(resting, now, effects);
+            tick(idleGrant, now, effects);
         }
         return hold == null || !hold.needsRenewals();
     }

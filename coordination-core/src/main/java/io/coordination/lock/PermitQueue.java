@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>Initially, each caller causes one search in the store. If the store does not support searches, each miss
  *       doubles the number of permits tried.
- *   <li>When no permit is left to try, the queue is <i>saturated</i> until it is empty. A {@link Place} then waits for
+ *   <li>When no permit is left to try, the queue is <i>saturated</i> until it is empty. A {@link Placeholder} then waits for
  *       each permit with the first caller's ticket. As a result, any release wakes this process when it is next in
  *       line, and a local holder can hand over its lease.
  *   <li>A grant goes to the first caller, regardless of which request obtained it.
@@ -32,12 +32,12 @@ final class PermitQueue {
      * The number of placeholders per interval that switch to the new ticket after the first caller has changed. This
      * bounds the load on the store.
      */
-    private static final int REQUEUED_AT_ONCE = 16;
+    private static final int REQUEUE_BATCH_SIZE = 16;
 
     private static final long REQUEUE_INTERVAL = Duration.ofMillis(50).toNanos();
 
     /** The number of placeholders that are sampled to determine the reason for a refusal. */
-    private static final int PLACES_SAMPLED = 16;
+    private static final int REFUSAL_SAMPLE_SIZE = 16;
 
     /** This process's view of the permits. The methods are called within a step, and must not block. */
     interface View {
@@ -47,7 +47,7 @@ final class PermitQueue {
 
         /** Returns the reason why a placeholder has no grant, or null if the store has not responded yet. */
         @Nullable
-        Refusal lastAnswer(Place place);
+        Refusal lastAnswer(Placeholder placeholder);
     }
 
     /** The effects of a step, which are executed in order after the step. */
@@ -64,13 +64,13 @@ final class PermitQueue {
         /** Forwards a response that no caller needs to the lock of its resource, which releases an unknown grant. */
         void forward(LeaseRequest request, AcquireAnswer answer);
 
-        void join(Place place);
+        void join(Placeholder placeholder);
 
         /** Removes the placeholder and releases its grant, if any. */
-        void leave(Place place);
+        void leave(Placeholder placeholder);
 
         /** Hands a placeholder's grant to a caller. */
-        void reassign(Grant ofPlace, Waiter caller);
+        void reassign(Grant placeholderGrant, Waiter caller);
 
         void report(Effect effect);
     }
@@ -78,16 +78,16 @@ final class PermitQueue {
     private final Resource lock;
     private final Tickets tickets;
     private final View view;
-    private final Outlet out;
+    private final Outlet outlet;
     final Waiters callers = new Waiters();
-    private int callersThatTryOnce;
+    private int nonWaitingCallers;
     private final Map<Ticket, LeaseRequest> searches = new LinkedHashMap<>();
 
     /** Oldest first. The value indicates whether the store has responded to the first attempt. */
-    private final Map<Place, Boolean> places = new LinkedHashMap<>();
+    private final Map<Placeholder, Boolean> placeholders = new LinkedHashMap<>();
 
     /** The permit numbers that have a search or a placeholder. */
-    private final BitSet asked = new BitSet();
+    private final BitSet requested = new BitSet();
 
     /** The permit numbers that were found busy since the last grant. */
     private final BitSet missed = new BitSet();
@@ -97,11 +97,11 @@ final class PermitQueue {
     private long requeueDue = Alarm.NEVER;
     private long requeuedAt = Long.MIN_VALUE;
 
-    PermitQueue(Resource lock, Tickets tickets, View view, Outlet out) {
+    PermitQueue(Resource lock, Tickets tickets, View view, Outlet outlet) {
         this.lock = lock;
         this.tickets = tickets;
         this.view = view;
-        this.out = out;
+        this.outlet = outlet;
     }
 
     // ---- events, each followed by settle()
@@ -111,23 +111,23 @@ final class PermitQueue {
         // that has released it.
         caller.ticket = tickets.next(now);
         callers.add(caller);
-        callersThatTryOnce += caller.triesOnce() ? 1 : 0;
+        nonWaitingCallers += caller.triesOnce() ? 1 : 0;
         if (isSaturated && caller.triesOnce()) {
             refuse(caller, refusal(caller), now);
         } else if (isSaturated) {
-            tell(caller);
+            reportWaiting(caller);
         }
     }
 
     void giveUp(Waiter caller, Moment now) {
         if (remove(caller)) {
-            out.report(new Effect.GaveUp(caller, now));
+            outlet.report(new Effect.GaveUp(caller, now));
         }
     }
 
     void refuse(Waiter caller, Refusal refusal, Moment now) {
         if (remove(caller)) {
-            out.report(new Effect.Refuse(caller, refusal, now));
+            outlet.report(new Effect.Refuse(caller, refusal, now));
         }
     }
 
@@ -139,14 +139,14 @@ final class PermitQueue {
         Permit first = Objects.requireNonNull(search.permit());
         boolean isAwaited = searches.remove(search.ticket()) != null;
         if (isAwaited) {
-            asked.clear(first.number());
+            requested.clear(first.number());
         }
         if (answer instanceof AcquireAnswer.PermitGranted found) {
             found(search.only(found.permit()), found.permit(), found.lease(), isAwaited);
         } else if (answer instanceof AcquireAnswer.Granted granted) {
             found(search.only(first), first, granted, isAwaited);
         } else if (!isAwaited) {
-            out.forward(search.only(first), answer);
+            outlet.forward(search.only(first), answer);
         } else if (answer instanceof AcquireAnswer.NoFreePermit) {
             lastMiss = busy(first.limit());
             missed.set(0, first.limit());
@@ -154,46 +154,46 @@ final class PermitQueue {
             // Placeholders retry with a backoff
             lastMiss = Refusal.storeUnavailable(unknown.cause());
             missed.set(0, first.limit());
-            out.withdraw(search.only(first));
+            outlet.withdraw(search.only(first));
         } else {
             lastMiss = busy(first.limit());
             missed.set(first.number());
-            out.withdraw(search.only(first));
+            outlet.withdraw(search.only(first));
         }
     }
 
     private void found(LeaseRequest request, Permit permit, AcquireAnswer.Granted granted, boolean isAwaited) {
         Waiter first = callers.queue.peek();
-        if (isAwaited && first != null && mayHave(first, permit, request.lease())) {
+        if (isAwaited && first != null && isEligible(first, permit, request.lease())) {
             serve(first);
-            out.adopt(request, granted, first);
+            outlet.adopt(request, granted, first);
         } else {
-            out.forward(request, granted);
+            outlet.forward(request, granted);
         }
     }
 
-    void placeAnswered(Place place) {
-        places.replace(place, true);
+    void placeholderAnswered(Placeholder placeholder) {
+        placeholders.replace(placeholder, true);
     }
 
-    void placeEnded(Place place, Outcome outcome, Moment now) {
-        if (places.remove(place) == null) {
+    void placeholderEnded(Placeholder placeholder, Outcome outcome, Moment now) {
+        if (placeholders.remove(placeholder) == null) {
             // The placeholder is already leaving, which releases its grant
             return;
         }
-        asked.clear(place.permit.number());
+        requested.clear(placeholder.permit.number());
         Waiter first = callers.queue.peek();
         if (outcome instanceof Refusal refusal) {
             refuseAll(refusal, now);
         } else if (first != null
-                && mayHave(first, place.permit, place.options.lease())
-                && first.options.renew() == place.options.renew()) {
+                && isEligible(first, placeholder.permit, placeholder.options.lease())
+                && first.options.renew() == placeholder.options.renew()) {
             serve(first);
             // Add placeholders first, so that a fast holder finds the next one to hand over to
-            takePlaces(now);
-            out.reassign((Grant) outcome, first);
+            addPlaceholders(now);
+            outlet.reassign((Grant) outcome, first);
         } else {
-            out.leave(place);
+            outlet.leave(placeholder);
         }
     }
 
@@ -204,27 +204,27 @@ final class PermitQueue {
         while (searchDue() <= now.nanos()) {
             searchAnswered(oldestSearch(), new AcquireAnswer.Unknown(new TimeoutException("no response from the store")));
         }
-        for (Waiter late : callers.takeThoseOutOfTime(now)) {
-            callersThatTryOnce -= late.triesOnce() ? 1 : 0;
-            out.report(new Effect.Refuse(late, refusal(late), now));
+        for (Waiter expired : callers.takeTimedOut(now)) {
+            nonWaitingCallers -= expired.triesOnce() ? 1 : 0;
+            outlet.report(new Effect.Refuse(expired, refusal(expired), now));
         }
         if (!isSaturated) {
             search(now);
         }
-        if (isSaturated && searches.isEmpty() && callersThatTryOnce > 0) {
+        if (isSaturated && searches.isEmpty() && nonWaitingCallers > 0) {
             callers.queue.stream().filter(Waiter::triesOnce).toList().forEach(each -> refuse(each, refusal(each), now));
         }
         if (callers.queue.isEmpty()) {
             leaveAll();
         } else if (isSaturated) {
             requeue(now);
-            takePlaces(now);
+            addPlaceholders(now);
         }
         return Math.min(Math.min(callers.due(), searchDue()), requeueDue);
     }
 
     boolean isIdle() {
-        return callers.queue.isEmpty() && asked.isEmpty();
+        return callers.queue.isEmpty() && requested.isEmpty();
     }
 
     // ---- rules
@@ -233,7 +233,7 @@ final class PermitQueue {
      * A caller that is configured with fewer permits must not get a higher number, and the lease must have the duration
      * that the caller requested.
      */
-    private static boolean mayHave(Waiter caller, Permit permit, Duration lease) {
+    private static boolean isEligible(Waiter caller, Permit permit, Duration lease) {
         return permit.number() < caller.options.permits()
                 && caller.options.lease().equals(lease);
     }
@@ -245,7 +245,7 @@ final class PermitQueue {
 
     private boolean remove(Waiter caller) {
         boolean isRemoved = callers.queue.remove(caller);
-        callersThatTryOnce -= isRemoved && caller.triesOnce() ? 1 : 0;
+        nonWaitingCallers -= isRemoved && caller.triesOnce() ? 1 : 0;
         return isRemoved;
     }
 
@@ -253,19 +253,19 @@ final class PermitQueue {
         Waiter first = callers.queue.peek();
         while (first != null && searches.size() < callers.queue.size() + missed.cardinality()) {
             Ticket ticket = tickets.next(now);
-            Permit permit = untried(first, ticket);
+            Permit permit = nextUntriedPermit(first, ticket);
             if (permit == null) {
                 isSaturated = searches.size() < callers.queue.size();
                 if (isSaturated) {
-                    callers.queue.forEach(this::tell);
+                    callers.queue.forEach(this::reportWaiting);
                 }
                 return;
             }
             LeaseRequest search =
                     new LeaseRequest(permit.resource(), ticket, first.options.lease(), first.holder, now, permit);
-            asked.set(permit.number());
+            requested.set(permit.number());
             searches.put(ticket, search);
-            out.search(search);
+            outlet.search(search);
         }
     }
 
@@ -273,34 +273,34 @@ final class PermitQueue {
      * Starts at a number derived from the ticket, so that searches rarely collide. The view may be wrong, so all
      * permits are tried for a caller that does not wait.
      */
-    private @Nullable Permit untried(Waiter first, Ticket ticket) {
+    private @Nullable Permit nextUntriedPermit(Waiter first, Ticket ticket) {
         int limit = first.options.permits();
         long mixed = (ticket.micros() + ticket.owner().hashCode()) * 0x9E3779B97F4A7C15L;
         Permit start = new Permit(lock, (int) ((mixed >>> 33) % limit), limit);
-        Permit unlikely = null;
+        Permit fallback = null;
         for (int steps = 0; steps < limit; steps++) {
             Permit permit = start.plus(steps);
-            if (!asked.get(permit.number()) && !missed.get(permit.number())) {
+            if (!requested.get(permit.number()) && !missed.get(permit.number())) {
                 if (view.seemsFree(permit)) {
                     return permit;
                 }
-                unlikely = permit;
+                fallback = permit;
             }
         }
-        return callersThatTryOnce > 0 ? unlikely : null;
+        return nonWaitingCallers > 0 ? fallback : null;
     }
 
-    private void takePlaces(Moment now) {
-        if (!isSaturated || callers.queue.size() == callersThatTryOnce) {
+    private void addPlaceholders(Moment now) {
+        if (!isSaturated || callers.queue.size() == nonWaitingCallers) {
             return;
         }
         Waiter first = callers.queue.element();
         int limit = first.options.permits();
-        for (int number = asked.nextClearBit(0); number < limit; number = asked.nextClearBit(number)) {
-            Place place = new Place(new Permit(lock, number, limit), first, now);
-            asked.set(number);
-            places.put(place, false);
-            out.join(place);
+        for (int number = requested.nextClearBit(0); number < limit; number = requested.nextClearBit(number)) {
+            Placeholder placeholder = new Placeholder(new Permit(lock, number, limit), first, now);
+            requested.set(number);
+            placeholders.put(placeholder, false);
+            outlet.join(placeholder);
         }
     }
 
@@ -311,14 +311,14 @@ final class PermitQueue {
     private void requeue(Moment now) {
         Ticket first = callers.queue.element().ticket;
         requeueDue = Alarm.NEVER;
-        if (places.isEmpty() || places.keySet().iterator().next().callersTicket.equals(first)) {
+        if (placeholders.isEmpty() || placeholders.keySet().iterator().next().callerTicket.equals(first)) {
             return;
         }
         if (requeuedAt + REQUEUE_INTERVAL <= now.nanos()) {
             requeuedAt = now.nanos();
-            answeredPlaces()
-                    .filter(place -> !place.callersTicket.equals(first))
-                    .limit(REQUEUED_AT_ONCE)
+            answeredPlaceholders()
+                    .filter(placeholder -> !placeholder.callerTicket.equals(first))
+                    .limit(REQUEUE_BATCH_SIZE)
                     .toList()
                     .forEach(this::leave);
         }
@@ -334,17 +334,17 @@ final class PermitQueue {
         missed.clear();
         lastMiss = null;
         requeueDue = Alarm.NEVER;
-        answeredPlaces().toList().forEach(this::leave);
+        answeredPlaceholders().toList().forEach(this::leave);
     }
 
-    private Stream<Place> answeredPlaces() {
-        return places.entrySet().stream().filter(Map.Entry::getValue).map(Map.Entry::getKey);
+    private Stream<Placeholder> answeredPlaceholders() {
+        return placeholders.entrySet().stream().filter(Map.Entry::getValue).map(Map.Entry::getKey);
     }
 
-    private void leave(Place place) {
-        places.remove(place);
-        asked.clear(place.permit.number());
-        out.leave(place);
+    private void leave(Placeholder placeholder) {
+        placeholders.remove(placeholder);
+        requested.clear(placeholder.permit.number());
+        outlet.leave(placeholder);
     }
 
     private LeaseRequest oldestSearch() {
@@ -359,8 +359,8 @@ final class PermitQueue {
     }
 
     private Refusal refusal(Waiter caller) {
-        List<Refusal> answers = places.keySet().stream()
-                .limit(PLACES_SAMPLED)
+        List<Refusal> answers = placeholders.keySet().stream()
+                .limit(REFUSAL_SAMPLE_SIZE)
                 .map(view::lastAnswer)
                 .filter(Objects::nonNull)
                 .toList();
@@ -380,10 +380,10 @@ final class PermitQueue {
         return Refusal.busy("other callers, one for each of its " + limit + " permits");
     }
 
-    private void tell(Waiter caller) {
-        if (!caller.told && !caller.triesOnce()) {
-            caller.told = true;
-            out.report(new Effect.Waiting(caller));
+    private void reportWaiting(Waiter caller) {
+        if (!caller.isReported && !caller.triesOnce()) {
+            caller.isReported = true;
+            outlet.report(new Effect.Waiting(caller));
         }
     }
 }

@@ -27,19 +27,19 @@ final class PermitQueues {
             Scheduler scheduler,
             Tickets tickets,
             LeaseStore store,
-            Census census,
+            LockCounters counters,
             EffectRunner runner,
             Function<Resource, Stripe> stripes) {}
 
     private final Manager manager;
-    private final Map<Resource, Running> queues = new ConcurrentHashMap<>();
+    private final Map<Resource, ActiveQueue> queues = new ConcurrentHashMap<>();
 
     PermitQueues(Manager manager) {
         this.manager = manager;
     }
 
     /** Returns the resources of all permits that a caller can acquire. */
-    static List<Resource> wantedBy(Waiter caller) {
+    static List<Resource> candidateResources(Waiter caller) {
         int limit = caller.options.permits();
         return IntStream.range(0, limit)
                 .mapToObj(number -> new Permit(caller.resource, number, limit).resource())
@@ -50,7 +50,7 @@ final class PermitQueues {
     void add(Waiter caller) {
         boolean isAdded = false;
         while (!isAdded) {
-            isAdded = queues.computeIfAbsent(caller.resource, Running::new).add(caller);
+            isAdded = queues.computeIfAbsent(caller.resource, ActiveQueue::new).add(caller);
         }
     }
 
@@ -62,7 +62,7 @@ final class PermitQueues {
         stepIfPresent(caller.resource, (queue, now) -> queue.giveUp(caller, now));
         caller.thenAccept(outcome -> {
             if (outcome instanceof Grant grant) {
-                giveBack(grant.waiter);
+                release(grant.waiter);
             }
         });
     }
@@ -72,11 +72,11 @@ final class PermitQueues {
     }
 
     void shutDown() {
-        queues.values().forEach(running -> running.step((queue, now) -> queue.refuseAll(Refusal.SHUT_DOWN, now)));
+        queues.values().forEach(active -> active.step((queue, now) -> queue.refuseAll(Refusal.SHUT_DOWN, now)));
     }
 
     void close() {
-        queues.values().forEach(running -> running.stepper.close());
+        queues.values().forEach(active -> active.stepper.close());
     }
 
     Set<Resource> locks() {
@@ -85,18 +85,18 @@ final class PermitQueues {
 
     /** Returns the waiting callers in queue order. */
     List<Waiter> callers(Resource lock) {
-        Running running = queues.get(lock);
-        return running == null ? List.of() : running.stepper.take(nanos -> List.copyOf(running.queue.callers.queue));
+        ActiveQueue active = queues.get(lock);
+        return active == null ? List.of() : active.stepper.take(nanos -> List.copyOf(active.queue.callers.queue));
     }
 
     private void stepIfPresent(Resource lock, BiConsumer<PermitQueue, Moment> step) {
-        Running running = queues.get(lock);
-        if (running != null) {
-            running.step(step);
+        ActiveQueue active = queues.get(lock);
+        if (active != null) {
+            active.step(step);
         }
     }
 
-    private void giveBack(Waiter waiter) {
+    private void release(Waiter waiter) {
         manager.stripes.apply(waiter.resource).stepIfPresent(waiter.resource, (lock, now) -> lock.giveUp(waiter, now));
     }
 
@@ -110,7 +110,7 @@ final class PermitQueues {
     /**
      * One queue, from its first caller until it becomes idle. Late responses from the store still reach it after that.
      */
-    private final class Running implements PermitQueue.View, PermitQueue.Outlet {
+    private final class ActiveQueue implements PermitQueue.View, PermitQueue.Outlet {
 
         private final Resource lock;
         private final PermitQueue queue;
@@ -118,11 +118,11 @@ final class PermitQueues {
         private boolean hasCallers;
         private boolean hasEnded;
 
-        Running(Resource lock) {
+        ActiveQueue(Resource lock) {
             this.lock = lock;
             this.queue = new PermitQueue(lock, manager.tickets, this, this);
             this.stepper = new Stepper(manager.time, manager.scheduler, nanos -> settle());
-            manager.census.entryAdded();
+            manager.counters.entryAdded();
         }
 
         /** Returns false if this queue has ended. */
@@ -132,7 +132,7 @@ final class PermitQueues {
                     Moment now = manager.time.now();
                     hasCallers = true;
                     queue.add(caller, now);
-                    if (manager.census.isShuttingDown()) {
+                    if (manager.counters.isShuttingDown()) {
                         // The caller was admitted just before shutdown, and the sweep over the queues may already have
                         // passed this one
                         queue.refuseAll(Refusal.SHUT_DOWN, now);
@@ -152,7 +152,7 @@ final class PermitQueues {
                 hasEnded = true;
                 queues.remove(lock, this);
                 stepper.afterwards(stepper::close);
-                stepper.afterwards(manager.census::entryRemoved);
+                stepper.afterwards(manager.counters::entryRemoved);
             }
             return due;
         }
@@ -165,14 +165,14 @@ final class PermitQueues {
         }
 
         @Override
-        public @Nullable Refusal lastAnswer(Place place) {
-            return manager.stripes.apply(place.resource).read(place.resource, ResourceLock::lastAnswer);
+        public @Nullable Refusal lastAnswer(Placeholder placeholder) {
+            return manager.stripes.apply(placeholder.resource).read(placeholder.resource, ResourceLock::lastAnswer);
         }
 
         @Override
         public void search(LeaseRequest request) {
-            Consumer<AcquireAnswer> reply = answer -> step((same, now) -> queue.searchAnswered(request, answer));
-            stepper.afterwards(() -> manager.runner.ask(request, reply));
+            Consumer<AcquireAnswer> reply = answer -> step((unusedQueue, now) -> queue.searchAnswered(request, answer));
+            stepper.afterwards(() -> manager.runner.requestLease(request, reply));
         }
 
         @Override
@@ -181,16 +181,16 @@ final class PermitQueues {
         }
 
         @Override
-        public void reassign(Grant ofPlace, Waiter caller) {
-            serve(caller, ofPlace.waiter.resource, (permit, holder, now) -> permit.reassign(ofPlace, holder, now));
+        public void reassign(Grant placeholderGrant, Waiter caller) {
+            serve(caller, placeholderGrant.waiter.resource, (permit, holder, now) -> permit.reassign(placeholderGrant, holder, now));
         }
 
         /** If the lease has ended in the meantime, the caller is queued again. */
-        private void serve(Waiter caller, Resource permit, Stripe.Step<Waiter, Boolean> give) {
+        private void serve(Waiter caller, Resource permit, Stripe.Step<Waiter, Boolean> handOver) {
             Waiter holder = new Waiter(caller, permit);
             holder.thenAccept(caller::complete);
             stepper.afterwards(() -> {
-                if (!manager.stripes.apply(permit).step(permit, holder, give)) {
+                if (!manager.stripes.apply(permit).step(permit, holder, handOver)) {
                     PermitQueues.this.add(caller);
                 }
             });
@@ -208,21 +208,21 @@ final class PermitQueues {
         }
 
         @Override
-        public void join(Place place) {
-            place.firstAnswer.thenRun(() -> step((same, now) -> queue.placeAnswered(place)));
-            place.thenAccept(outcome -> step((same, now) -> queue.placeEnded(place, outcome, now)));
+        public void join(Placeholder placeholder) {
+            placeholder.firstAnswer.thenRun(() -> step((unusedQueue, now) -> queue.placeholderAnswered(placeholder)));
+            placeholder.thenAccept(outcome -> step((unusedQueue, now) -> queue.placeholderEnded(placeholder, outcome, now)));
             stepper.afterwards(() -> {
-                if (manager.census.hasRoomForResource()) {
-                    stepLock(place.resource, (permit, now) -> permit.want(place, now));
+                if (manager.counters.hasResourceCapacity()) {
+                    stepLock(placeholder.resource, (permit, now) -> permit.acquire(placeholder, now));
                 } else {
-                    place.complete(Refusal.FULL);
+                    placeholder.complete(Refusal.FULL);
                 }
             });
         }
 
         @Override
-        public void leave(Place place) {
-            stepper.afterwards(() -> giveBack(place));
+        public void leave(Placeholder placeholder) {
+            stepper.afterwards(() -> release(placeholder));
         }
 
         @Override

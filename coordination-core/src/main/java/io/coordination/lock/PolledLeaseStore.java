@@ -32,10 +32,10 @@ public final class PolledLeaseStore implements BlockingLeaseStore, AutoCloseable
     private static final long INTERVAL = TimeUnit.SECONDS.toNanos(1);
 
     /** Replaces a wait of zero. A successful poll triggers the next attempt earlier. */
-    private static final Duration UNTIL_THE_LOOK_FAILS = Duration.ofSeconds(5);
+    private static final Duration FALLBACK_WAIT = Duration.ofSeconds(5);
 
     private final BlockingLeaseStore store;
-    private final Look look;
+    private final Look poll;
     private final SharedWakeUps wakeUps;
     private final TimeSource time;
     private final Alarm alarm;
@@ -58,33 +58,33 @@ public final class PolledLeaseStore implements BlockingLeaseStore, AutoCloseable
      */
     public PolledLeaseStore(
             BlockingLeaseStore store,
-            Look look,
+            Look poll,
             SharedWakeUps wakeUps,
             String name,
             TimeSource time,
             Scheduler scheduler) {
         this.store = store;
-        this.look = look;
+        this.poll = poll;
         this.wakeUps = wakeUps;
         this.time = time;
         this.worker = Workers.onDemand(name);
         this.alarm = new Alarm(scheduler, () -> {
-            worker.execute(this::look);
+            worker.execute(this::poll);
             return Alarm.NEVER;
         });
     }
 
     @Override
     public AcquireAnswer acquire(LeaseRequest request) throws Exception {
-        return watched(request, store.acquire(request));
+        return track(request, store.acquire(request));
     }
 
-    private AcquireAnswer watched(LeaseRequest request, AcquireAnswer answer) {
+    private AcquireAnswer track(LeaseRequest request, AcquireAnswer answer) {
         if (answer instanceof AcquireAnswer.Busy busy) {
             awaited.put(request.resource(), request.ticket());
             alarm.ringNoLaterThan(time.nanos() + INTERVAL);
             return busy.remaining().isZero()
-                    ? new AcquireAnswer.Busy(UNTIL_THE_LOOK_FAILS, busy.holder(), busy.elsewhere())
+                    ? new AcquireAnswer.Busy(FALLBACK_WAIT, busy.holder(), busy.elsewhere())
                     : busy;
         }
         awaited.remove(request.resource(), request.ticket());
@@ -128,9 +128,9 @@ public final class PolledLeaseStore implements BlockingLeaseStore, AutoCloseable
         alarm.close();
     }
 
-    private void look() {
+    private void poll() {
         try {
-            for (Resource free : look.free(List.copyOf(awaited.keySet()))) {
+            for (Resource free : poll.free(List.copyOf(awaited.keySet()))) {
                 // A woken waiter retries, and is added again if the store rejects it
                 awaited.remove(free);
                 wakeUps.mayBeFree(free);
@@ -160,7 +160,7 @@ public final class PolledLeaseStore implements BlockingLeaseStore, AutoCloseable
         public List<CompletableFuture<AcquireAnswer>> acquire(List<LeaseRequest> requests) throws Exception {
             List<CompletableFuture<AcquireAnswer>> answers = batches.acquire(requests);
             return IntStream.range(0, requests.size())
-                    .mapToObj(i -> answers.get(i).thenApply(answer -> watched(requests.get(i), answer)))
+                    .mapToObj(i -> answers.get(i).thenApply(answer -> track(requests.get(i), answer)))
                     .toList();
         }
 

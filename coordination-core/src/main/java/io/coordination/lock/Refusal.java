@@ -33,7 +33,7 @@ record Refusal(
         return new Refusal(reason, holder, cause, value, deadlock);
     }
 
-    String inWords(Resource resource, Duration waited) {
+    String toMessage(Resource resource, Duration waited) {
         String notAcquired = "The lock " + resource + " was not acquired";
         if (deadlock != null) {
             return notAcquired + " because of a deadlock: " + deadlock + ". This caller was refused so that the others can proceed." + " Take the locks in one call (repeat @WithLock, or use runAll), or in the same order" + " everywhere.";

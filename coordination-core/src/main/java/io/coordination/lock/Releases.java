@@ -16,7 +16,7 @@ final class Releases {
     static final CompletableFuture<Boolean> NONE_PENDING = CompletableFuture.completedFuture(true);
 
     /** Beyond this limit, the lease that ends first is left to expire. */
-    private static final int MOST = 16;
+    private static final int MAX_PENDING = 16;
 
     private final Resource resource;
     private final Queue<Effect> effects;
@@ -24,7 +24,7 @@ final class Releases {
 
     /** @param confirmation completes with the store's first response, or when the release is abandoned */
     private record Pending(
-            Effect.Release effect, long until, long nextAttempt, long pause, CompletableFuture<Boolean> confirmation) {}
+            Effect.Release effect, long until, long nextAttempt, long retryInterval, CompletableFuture<Boolean> confirmation) {}
 
     Releases(Resource resource, Queue<Effect> effects) {
         this.resource = resource;
@@ -35,22 +35,22 @@ final class Releases {
         begin(ticket, lease, 0, now);
     }
 
-    /** @param holdEnds the time until which the store may keep the lease for a minimum hold */
-    void begin(Ticket ticket, Duration lease, long holdEnds, Moment now) {
-        long until = Math.max(now.nanos(), holdEnds) + lease.toNanos();
-        Pending repeated = find(ticket);
-        if (repeated != null) {
-            pending.remove(repeated);
-            until = Math.max(until, repeated.until);
-        } else if (pending.size() == MOST) {
+    /** @param minimumHoldEnd the time until which the store may keep the lease for a minimum hold */
+    void begin(Ticket ticket, Duration lease, long minimumHoldEnd, Moment now) {
+        long until = Math.max(now.nanos(), minimumHoldEnd) + lease.toNanos();
+        Pending existing = find(ticket);
+        if (existing != null) {
+            pending.remove(existing);
+            until = Math.max(until, existing.until);
+        } else if (pending.size() == MAX_PENDING) {
             Pending first = Collections.min(pending, Comparator.comparingLong(Pending::until));
             pending.remove(first);
             effects.add(new Effect.Confirm(first.confirmation, false));
         }
         Effect.Release effect = new Effect.Release(resource, ticket);
-        long pause = lease.toNanos() / 10;
-        CompletableFuture<Boolean> confirmation = repeated == null ? new CompletableFuture<>() : repeated.confirmation;
-        pending.add(new Pending(effect, until, now.nanos() + pause, pause, confirmation));
+        long retryInterval = lease.toNanos() / 10;
+        CompletableFuture<Boolean> confirmation = existing == null ? new CompletableFuture<>() : existing.confirmation;
+        pending.add(new Pending(effect, until, now.nanos() + retryInterval, retryInterval, confirmation));
         effects.add(effect);
     }
 
@@ -91,7 +91,7 @@ final class Releases {
             }
             effects.add(release.effect);
             return new Pending(
-                    release.effect, release.until, now.nanos() + release.pause, release.pause, release.confirmation);
+                    release.effect, release.until, now.nanos() + release.retryInterval, release.retryInterval, release.confirmation);
         });
     }
 
@@ -103,7 +103,7 @@ final class Releases {
         return due;
     }
 
-    boolean areDone() {
+    boolean isEmpty() {
         return pending.isEmpty();
     }
 }

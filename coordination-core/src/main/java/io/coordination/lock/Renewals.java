@@ -12,14 +12,14 @@ final class Renewals {
     static void tick(Grant held, Moment now, Queue<Effect> effects) {
         Tenure current = held.tenure;
         if (held.waiter.options.renew() && !held.isLeftToStore() && current.renewalDue() <= now.nanos()) {
-            if (current.renewalLeaves(now)) {
-                atRisk(held, null, effects);
+            if (current.renewalSent(now)) {
+                markAtRisk(held, null, effects);
             }
             effects.add(new Effect.Renew(held.renewal(current.lease, now)));
         }
         MinimumHolds.tick(held, now, effects);
-        if (!held.isOver() && !held.warnedOfLongHold && held.halfOfHold() <= now.nanos()) {
-            held.warnedOfLongHold = true;
+        if (!held.hasEnded() && !held.warnedAboutLongHold && held.maximumHoldMidpoint() <= now.nanos()) {
+            held.warnedAboutLongHold = true;
             effects.add(new Effect.HeldLong(held));
         }
     }
@@ -29,24 +29,24 @@ final class Renewals {
         if (held.waiter.options.renew() && request.lease().equals(held.tenure.lease)) {
             leaseAnswered(held, request, answer, now, effects);
         }
-        MinimumHolds.answered(held, request, answer, effects);
+        MinimumHolds.onRenewAnswer(held, request, answer, effects);
     }
 
     private static void leaseAnswered(
             Grant held, LeaseRequest request, RenewAnswer answer, Moment now, Queue<Effect> effects) {
         if (answer instanceof RenewAnswer.Renewed renewed) {
             held.tenure.renewed(renewed, now);
-            if (!held.isOver()) {
+            if (!held.hasEnded()) {
                 held.atRisk(false);
             }
         } else if (answer instanceof RenewAnswer.Unknown unknown && !held.tenure.countsFromAfter(request.sentAt())) {
             held.tenure.renewalFailed();
-            atRisk(held, unknown.cause(), effects);
+            markAtRisk(held, unknown.cause(), effects);
         }
     }
 
-    private static void atRisk(Grant held, @Nullable Throwable cause, Queue<Effect> effects) {
-        if (!held.isOver()) {
+    private static void markAtRisk(Grant held, @Nullable Throwable cause, Queue<Effect> effects) {
+        if (!held.hasEnded()) {
             held.atRisk(true);
             effects.add(new Effect.AtRisk(held, cause));
         }

@@ -19,12 +19,12 @@ public record Resource(String name, String key) {
         Objects.requireNonNull(key, "key");
         if (name.isBlank()) {
             throw new IllegalArgumentException(
-                    "A lock name must have at least one visible character, but was \"" + escaped(name) + "\".");
+                    "A lock name must have at least one visible character, but was \"" + escape(name) + "\".");
         }
         requireText("name", name);
         requireText("key", key);
         if (name.length() + key.length() > LONGEST) {
-            throw new IllegalArgumentException("A lock name and its key must have at most " + LONGEST + " characters together, but \"" + escaped(name) + "\" has " + name.length() + " and its key " + key.length() + ". Use a shorter key, such as an id.");
+            throw new IllegalArgumentException("A lock name and its key must have at most " + LONGEST + " characters together, but \"" + escape(name) + "\" has " + name.length() + " and its key " + key.length() + ". Use a shorter key, such as an id.");
         }
     }
 
@@ -37,24 +37,24 @@ public record Resource(String name, String key) {
         return new Resource(name, key);
     }
 
-    private static void requireText(String what, String text) {
+    private static void requireText(String part, String text) {
         boolean hasSurrogates = false;
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
             if (Character.isISOControl(c)) {
                 throw new IllegalArgumentException(
-                        "A lock " + what + " must not contain control characters, but was \"" + escaped(text) + "\".");
+                        "A lock " + part + " must not contain control characters, but was \"" + escape(text) + "\".");
             }
             hasSurrogates |= Character.isSurrogate(c);
         }
         // An unpaired surrogate cannot be sent or stored, so two different resources could become equal.
         if (hasSurrogates && !StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
             throw new IllegalArgumentException(
-                    "A lock " + what + " must not contain unpaired surrogates, but was \"" + escaped(text) + "\".");
+                    "A lock " + part + " must not contain unpaired surrogates, but was \"" + escape(text) + "\".");
         }
     }
 
-    private static String escaped(String text) {
+    private static String escape(String text) {
         StringBuilder out = new StringBuilder();
         text.chars().limit(80).forEach(c -> {
             if (Character.isISOControl(c) || Character.isSurrogate((char) c)) {

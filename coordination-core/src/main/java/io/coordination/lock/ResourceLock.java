@@ -35,7 +35,7 @@ final class ResourceLock {
     private final Releases releases;
 
     /** Non-null exactly in the ASKING state. */
-    private @Nullable StoreRequest asking;
+    private @Nullable StoreRequest storeRequest;
 
     /** Non-null exactly in the HELD and RESTING states. In RESTING, the grant has already ended. */
     private @Nullable Grant grant;
@@ -52,30 +52,30 @@ final class ResourceLock {
 
     // ---- steps
 
-    Waiter want(LockOptions options, Holder holder, Moment now) {
-        return want(new Waiter(resource, options, holder, tickets.next(now), now), now);
+    Waiter acquire(LockOptions options, Holder holder, Moment now) {
+        return acquire(new Waiter(resource, options, holder, tickets.next(now), now), now);
     }
 
-    Waiter want(Waiter waiter, Moment now) {
-        loseIfOver(now);
+    Waiter acquire(Waiter waiter, Moment now) {
+        expireIfDue(now);
         if (isShuttingDown) {
             effects.add(new Effect.Refuse(waiter, Refusal.SHUT_DOWN, now));
             return waiter;
         }
         long base = fastPath != null && isIdle() ? fastPath.tryAcquire(waiter, now) : 0;
         if (base != 0) {
-            give(waiter, new Tenure(waiter.ticket, waiter.options.lease(), base, now), now);
+            grantTo(waiter, new Tenure(waiter.ticket, waiter.options.lease(), base, now), now);
             return waiter;
         }
         waiter.isNextToHolder = grant != null && waiters.queue.isEmpty();
         waiters.add(waiter);
-        if (grant == null && asking == null) {
-            ask(waiter, now);
+        if (grant == null && storeRequest == null) {
+            requestFromStore(waiter, now);
         } else if (waiter.triesOnce()) {
             waiters.queue.remove(waiter);
             effects.add(new Effect.Refuse(waiter, refusal(), now));
         } else {
-            Waiters.tell(waiter, effects);
+            Waiters.reportWaiting(waiter, effects);
         }
         return waiter;
     }
@@ -84,14 +84,14 @@ final class ResourceLock {
      * Called when the caller has stopped waiting and has no handle to a grant that may have arrived in the meantime.
      */
     void giveUp(Waiter waiter, Moment now) {
-        loseIfOver(now);
+        expireIfDue(now);
         if (waiters.queue.remove(waiter)) {
             effects.add(new Effect.GaveUp(waiter, now));
-            withdrawIfNobodyWaits(now);
+            withdrawIfNoWaiters(now);
         } else if (grant != null && grant.waiter == waiter) {
             // No work was done under this grant, so its minimum hold does not apply.
             GrantEnds.release(grant, now, effects);
-            passOn(grant, now);
+            handOverOrRelease(grant, now);
         }
     }
 
@@ -100,34 +100,34 @@ final class ResourceLock {
      * and returns false.
      */
     boolean adopt(LeaseRequest request, AcquireAnswer.Granted granted, Waiter waiter, Moment now) {
-        loseIfOver(now);
-        Tenure begun = Tenure.of(request, granted, now);
-        if (grant != null && grant.isOver() && !begun.isOver(now)) {
+        expireIfDue(now);
+        Tenure newTenure = Tenure.of(request, granted, now);
+        if (grant != null && grant.hasEnded() && !newTenure.isExpired(now)) {
             // The store no longer keeps the previous grant's minimum hold.
             end(grant.tenure, now);
         }
-        if (grant != null || begun.isOver(now)) {
+        if (grant != null || newTenure.isExpired(now)) {
             withdraw(request, now);
             return false;
         }
-        give(waiter, begun, now);
+        grantTo(waiter, newTenure, now);
         refuse(waiters.take(Waiter::triesOnce), refusal(), now);
-        if (asking != null) {
-            releases.begin(asking.ticket, asking.lease, now);
-            asking = null;
+        if (storeRequest != null) {
+            releases.begin(storeRequest.ticket, storeRequest.lease, now);
+            storeRequest = null;
             // A released ticket is never reused.
             waiters.queue.element().ticket = tickets.next(now);
-            waiters.tellAll(effects);
+            waiters.reportAllWaiting(effects);
         }
         return true;
     }
 
     /** Reassigns an unused grant to another waiter. Returns false if the grant has ended. */
     boolean reassign(Grant unused, Waiter waiter, Moment now) {
-        loseIfOver(now);
-        boolean isHeld = grant == unused && !unused.isOver();
+        expireIfDue(now);
+        boolean isHeld = grant == unused && !unused.hasEnded();
         if (isHeld) {
-            give(waiter, unused.tenure, now);
+            grantTo(waiter, unused.tenure, now);
         }
         return isHeld;
     }
@@ -139,26 +139,26 @@ final class ResourceLock {
 
     /** Ends a wait early, unless it has already ended. */
     void refuse(Waiter waiter, Refusal refusal, Moment now) {
-        loseIfOver(now);
+        expireIfDue(now);
         if (waiters.queue.remove(waiter)) {
             refuse(List.of(waiter), refusal, now);
         }
     }
 
     void answered(LeaseRequest request, AcquireAnswer answer, Moment now) {
-        loseIfOver(now);
+        expireIfDue(now);
         if (answer instanceof AcquireAnswer.Granted granted) {
             onGranted(request, granted, now);
         } else if (answer instanceof AcquireAnswer.TakenAway) {
             renewalAnswered(request, new RenewAnswer.NotHeld(), now);
-        } else if (asking != null && asking.isOutstanding(request)) {
-            asking.notGranted(answer, now);
-            afterFruitlessAttempt(now);
+        } else if (storeRequest != null && storeRequest.isOutstanding(request)) {
+            storeRequest.notGranted(answer, now);
+            afterFailedAttempt(now);
         }
     }
 
     void renewalAnswered(LeaseRequest request, RenewAnswer answer, Moment now) {
-        loseIfOver(now);
+        expireIfDue(now);
         Grant held = grant;
         if (held == null || !held.tenure.ticket.equals(request.ticket())) {
             return;
@@ -172,39 +172,39 @@ final class ResourceLock {
     }
 
     void releaseAnswered(Ticket ticket, ReleaseAnswer answer, Moment now) {
-        loseIfOver(now);
-        if (releases.answered(ticket, answer) && asking != null) {
+        expireIfDue(now);
+        if (releases.answered(ticket, answer) && storeRequest != null) {
             // Our own lease may have been blocking our request.
-            asking.cleared(now);
+            storeRequest.cleared(now);
             attemptIfDue(now);
         }
     }
 
-    void storeHold(Grant held, Duration longestRenewal, Moment now) {
-        loseIfOver(now);
-        MinimumHolds.begin(held, longestRenewal, now, effects);
+    void storeHold(Grant held, Duration maxRenewal, Moment now) {
+        expireIfDue(now);
+        MinimumHolds.begin(held, maxRenewal, now, effects);
     }
 
     void released(Grant ended, Moment now) {
-        loseIfOver(now);
-        if (grant != ended || ended.isOver()) {
+        expireIfDue(now);
+        if (grant != ended || ended.hasEnded()) {
             return;
         }
         GrantEnds.release(ended, now, effects);
-        if (ended.keptUntil() <= now.nanos()) {
-            passOn(ended, now);
+        if (ended.minimumHoldEnd() <= now.nanos()) {
+            handOverOrRelease(ended, now);
         } else {
-            MinimumHolds.rest(ended, now, effects);
+            MinimumHolds.onWorkEnded(ended, now, effects);
             leaveIfShuttingDown(now);
         }
     }
 
-    private void passOn(Grant ended, Moment now) {
+    private void handOverOrRelease(Grant ended, Moment now) {
         Tenure current = ended.tenure;
         Waiter next = waiters.queue.peek();
         if (next != null && ended.mayHandOverTo(next, now)) {
             current.handOver();
-            give(waiters.queue.remove(), current, now);
+            grantTo(waiters.queue.remove(), current, now);
         } else if (next == null && fastPath != null && fastPath.tryRelease(resource, current.ticket)) {
             grant = null;
         } else {
@@ -216,13 +216,13 @@ final class ResourceLock {
      * Handles a hint that the resource may be free. If this process holds the resource, the hint means that other
      * processes are waiting for it.
      */
-    void woken(Moment now) {
-        loseIfOver(now);
+    void onWakeUp(Moment now) {
+        expireIfDue(now);
         if (grant != null) {
-            grant.tenure.noteOthers(true, now);
+            grant.tenure.recordContention(true, now);
         }
-        if (asking != null) {
-            asking.woken(now);
+        if (storeRequest != null) {
+            storeRequest.woken(now);
             attemptIfDue(now);
         }
     }
@@ -230,7 +230,7 @@ final class ResourceLock {
     /** Ends the current grant or the minimum hold that follows it. Returns null if there is neither. */
     @Nullable
     LeaseLoss revoke(Moment now) {
-        loseIfOver(now);
+        expireIfDue(now);
         Grant held = grant;
         if (held == null) {
             return null;
@@ -240,22 +240,22 @@ final class ResourceLock {
     }
 
     void tick(Moment now) {
-        loseIfOver(now);
-        refuseThoseOutOfTime(now);
+        expireIfDue(now);
+        refuseTimedOutWaiters(now);
         releases.tick(now);
-        if (asking != null && asking.isOutstanding() && asking.due() <= now.nanos()) {
-            asking.failed(new TimeoutException("no answer from the store"), now);
-            afterFruitlessAttempt(now);
+        if (storeRequest != null && storeRequest.isOutstanding() && storeRequest.due() <= now.nanos()) {
+            storeRequest.failed(new TimeoutException("no answer from the store"), now);
+            afterFailedAttempt(now);
         } else {
             attemptIfDue(now);
         }
         if (grant != null) {
-            watch(grant, now);
+            checkGrant(grant, now);
         }
     }
 
     void shutDown(Moment now) {
-        loseIfOver(now);
+        expireIfDue(now);
         isShuttingDown = true;
         refuse(waiters.take(waiter -> true), Refusal.SHUT_DOWN, now);
         leaveIfShuttingDown(now);
@@ -266,12 +266,12 @@ final class ResourceLock {
     /** Returns when the next {@link #tick} is needed, on the monotonic clock, or {@link Long#MAX_VALUE} if never. */
     long due() {
         long due = Math.min(releases.due(), waiters.due());
-        due = asking == null ? due : Math.min(due, asking.due());
+        due = storeRequest == null ? due : Math.min(due, storeRequest.due());
         return grant == null ? due : Math.min(due, grant.due());
     }
 
     boolean isIdle() {
-        return waiters.queue.isEmpty() && asking == null && grant == null && releases.areDone();
+        return waiters.queue.isEmpty() && storeRequest == null && grant == null && releases.isEmpty();
     }
 
     @Nullable
@@ -290,82 +290,82 @@ final class ResourceLock {
     /** Returns the reason why the waiters have no grant, or null if the store has not responded yet. */
     @Nullable
     Refusal lastAnswer() {
-        return grant == null && (asking == null || !asking.wasAnswered()) ? null : refusal();
+        return grant == null && (storeRequest == null || !storeRequest.wasAnswered()) ? null : refusal();
     }
 
     /** Returns the holder in another process that the store last reported, or null if it is unknown. */
     AcquireAnswer.@Nullable Busy heldElsewhere() {
-        return asking == null ? null : asking.lastBusy();
+        return storeRequest == null ? null : storeRequest.lastBusy();
     }
 
     // ---- rules
 
-    private void ask(Waiter first, Moment now) {
+    private void requestFromStore(Waiter first, Moment now) {
         StoreRequest request = new StoreRequest(first);
-        asking = request;
-        effects.add(new Effect.Ask(request.attempt(resource, first.holder, now)));
+        storeRequest = request;
+        effects.add(new Effect.Acquire(request.attempt(resource, first.holder, now)));
     }
 
     private void attemptIfDue(Moment now) {
         Waiter first = waiters.queue.peek();
-        if (first != null && asking != null && !asking.isOutstanding() && asking.due() <= now.nanos()) {
-            effects.add(new Effect.Ask(asking.attempt(resource, first.holder, now)));
+        if (first != null && storeRequest != null && !storeRequest.isOutstanding() && storeRequest.due() <= now.nanos()) {
+            effects.add(new Effect.Acquire(storeRequest.attempt(resource, first.holder, now)));
         }
     }
 
-    private void afterFruitlessAttempt(Moment now) {
+    private void afterFailedAttempt(Moment now) {
         refuse(waiters.take(Waiter::triesOnce), refusal(), now);
-        waiters.tellAll(effects);
+        waiters.reportAllWaiting(effects);
         attemptIfDue(now);
     }
 
     private void onGranted(LeaseRequest request, AcquireAnswer.Granted granted, Moment now) {
-        if (asking == null || !asking.ticket.equals(request.ticket())) {
+        if (storeRequest == null || !storeRequest.ticket.equals(request.ticket())) {
             if (grant == null || !grant.tenure.ticket.equals(request.ticket())) {
                 withdraw(request, now);
             }
             return;
         }
-        asking = null;
-        Tenure begun = Tenure.of(request, granted, now);
+        storeRequest = null;
+        Tenure newTenure = Tenure.of(request, granted, now);
         Waiter first = Objects.requireNonNull(waiters.queue.peek(), "a request must have a waiter");
-        if (begun.isOver(now)) {
+        if (newTenure.isExpired(now)) {
             withdraw(request, now);
             // A released ticket is never reused.
             first.ticket = tickets.next(now);
-            asking = new StoreRequest(first);
-            asking.failed(new TimeoutException("the grant arrived after its lease had expired"), now);
-            afterFruitlessAttempt(now);
+            storeRequest = new StoreRequest(first);
+            storeRequest.failed(new TimeoutException("the grant arrived after its lease had expired"), now);
+            afterFailedAttempt(now);
         } else if (!first.options.lease().equals(request.lease())) {
             // The lease was requested by an earlier waiter, which needed a different duration and has left.
-            end(begun, now);
+            end(newTenure, now);
         } else {
-            give(waiters.queue.remove(), begun, now);
+            grantTo(waiters.queue.remove(), newTenure, now);
         }
     }
 
-    private void give(Waiter waiter, Tenure current, Moment now) {
+    private void grantTo(Waiter waiter, Tenure current, Moment now) {
         grant = new Grant(waiter, current, now);
-        effects.add(new Effect.Give(grant));
+        effects.add(new Effect.DeliverGrant(grant));
     }
 
     /** Releases the lease and requests a new lease for the next waiter. */
-    private void end(Tenure over, Moment now) {
-        releases.begin(over.ticket, over.lease, MinimumHolds.end(grant, effects), now);
-        forgetGrant(now);
+    private void end(Tenure endedTenure, Moment now) {
+        releases.begin(endedTenure.ticket, endedTenure.lease, MinimumHolds.end(grant, effects), now);
+        clearGrant(now);
     }
 
-    private void forgetGrant(Moment now) {
+    private void clearGrant(Moment now) {
         grant = null;
         Waiter next = waiters.queue.peek();
         if (next != null) {
-            ask(next, now);
+            requestFromStore(next, now);
         }
     }
 
     /** Called first in every step, so that a late event cannot revive an expired lease. */
-    void loseIfOver(Moment now) {
-        if (grant != null && grant.tenure.isOver(now)) {
+    void expireIfDue(Moment now) {
+        if (grant != null && grant.tenure.isExpired(now)) {
             lose(grant, LeaseLoss.Reason.EXPIRED, now);
         }
     }
@@ -375,44 +375,44 @@ final class ResourceLock {
         if (reason != LeaseLoss.Reason.EXPIRED || !MinimumHolds.outlastsLease(held, now, effects)) {
             end(held.tenure, now);
         } else if (isShuttingDown || MinimumHolds.mayHavePassed(held, now)) {
-            forgetGrant(now);
+            clearGrant(now);
         }
     }
 
     private void leaveIfShuttingDown(Moment now) {
-        if (isShuttingDown && grant != null && grant.isOver() && MinimumHolds.leave(grant, now, effects)) {
+        if (isShuttingDown && grant != null && grant.hasEnded() && MinimumHolds.onShutdown(grant, now, effects)) {
             grant = null;
         }
     }
 
-    private void watch(Grant held, Moment now) {
-        if (held.isOver() && held.keptUntil() <= now.nanos()) {
-            passOn(held, now);
-        } else if (!held.isOver() && held.heldUntil() <= now.nanos()) {
+    private void checkGrant(Grant held, Moment now) {
+        if (held.hasEnded() && held.minimumHoldEnd() <= now.nanos()) {
+            handOverOrRelease(held, now);
+        } else if (!held.hasEnded() && held.maximumHoldEnd() <= now.nanos()) {
             lose(held, LeaseLoss.Reason.MAXIMUM_HOLD, now);
         } else {
             Renewals.tick(held, now, effects);
         }
     }
 
-    void refuseThoseOutOfTime(Moment now) {
-        List<Waiter> late = waiters.takeThoseOutOfTime(now);
-        if (!late.isEmpty()) {
-            refuse(late, grant == null && asking != null ? asking.refusalOutOfTime() : refusal(), now);
+    void refuseTimedOutWaiters(Moment now) {
+        List<Waiter> timedOut = waiters.takeTimedOut(now);
+        if (!timedOut.isEmpty()) {
+            refuse(timedOut, grant == null && storeRequest != null ? storeRequest.refusalOnTimeout() : refusal(), now);
         }
     }
 
-    private void refuse(List<Waiter> all, Refusal refusal, Moment now) {
-        if (!all.isEmpty()) {
-            all.forEach(waiter -> effects.add(new Effect.Refuse(waiter, refusal, now)));
-            withdrawIfNobodyWaits(now);
+    private void refuse(List<Waiter> refused, Refusal refusal, Moment now) {
+        if (!refused.isEmpty()) {
+            refused.forEach(waiter -> effects.add(new Effect.Refuse(waiter, refusal, now)));
+            withdrawIfNoWaiters(now);
         }
     }
 
-    private void withdrawIfNobodyWaits(Moment now) {
-        StoreRequest withdrawn = asking;
+    private void withdrawIfNoWaiters(Moment now) {
+        StoreRequest withdrawn = storeRequest;
         if (withdrawn != null && waiters.queue.isEmpty()) {
-            asking = null;
+            storeRequest = null;
             releases.begin(withdrawn.ticket, withdrawn.lease, now);
         }
     }
@@ -421,6 +421,6 @@ final class ResourceLock {
         if (grant != null) {
             return Refusal.busy(grant.waiter.holder.toString());
         }
-        return asking != null ? asking.refusal() : Refusal.busy(null);
+        return storeRequest != null ? storeRequest.refusal() : Refusal.busy(null);
     }
 }

@@ -95,10 +95,10 @@ final class StoreCall {
     }
 
     /** Replaces this request with that of a retry. The response is delivered to the callers of both. */
-    void merge(StoreCall repetition) {
-        request = repetition.request;
+    void merge(StoreCall retry) {
+        request = retry.request;
         callers.removeIf(caller -> caller.isAnswered);
-        callers.addAll(repetition.callers);
+        callers.addAll(retry.callers);
     }
 
     Caller latestCaller() {

@@ -11,20 +11,20 @@ import org.jspecify.annotations.Nullable;
  */
 final class StoreRequest {
 
-    private static final long LONGEST_BACK_OFF = 5_000_000_000L;
+    private static final long MAX_BACKOFF_NANOS = 5_000_000_000L;
 
     /**
      * The maximum number of wake-ups per retry interval that trigger an attempt. When several processes are woken, one
      * is served and the others follow soon.
      */
-    private static final int MOST_WOKEN = 16;
+    private static final int MAX_WAKE_UPS = 16;
 
     final Ticket ticket;
     final Duration lease;
-    private final long pause;
+    private final long retryInterval;
     private @Nullable LeaseRequest outstanding;
-    private boolean wokenMeanwhile;
-    private boolean clearedMeanwhile;
+    private boolean wokenDuringAttempt;
+    private boolean clearedDuringAttempt;
     private long due;
     private long wokenSince;
     private int woken;
@@ -35,7 +35,7 @@ final class StoreRequest {
     StoreRequest(Waiter first) {
         this.ticket = first.ticket;
         this.lease = first.options.lease();
-        this.pause = first.options.retryInterval().toNanos();
+        this.retryInterval = first.options.retryInterval().toNanos();
     }
 
     /** Returns when the next attempt is due, or when the outstanding attempt times out. */
@@ -54,8 +54,8 @@ final class StoreRequest {
     LeaseRequest attempt(Resource resource, Holder holder, Moment now) {
         LeaseRequest request = new LeaseRequest(resource, ticket, lease, holder, now);
         outstanding = request;
-        wokenMeanwhile = false;
-        clearedMeanwhile = false;
+        wokenDuringAttempt = false;
+        clearedDuringAttempt = false;
         // A lease is measured from the start of its attempt, so a response that takes longer than the lease is useless.
         due = now.nanos() + lease.toNanos();
         return request;
@@ -76,10 +76,10 @@ final class StoreRequest {
         busy = answer;
         boolean isTooLong = answer.remaining().compareTo(LockOptions.LONGEST) > 0;
         Duration remaining = isTooLong ? LockOptions.LONGEST : answer.remaining();
-        due = now.nanos() + Math.max(pause, remaining.toNanos());
-        if (clearedMeanwhile) {
+        due = now.nanos() + Math.max(retryInterval, remaining.toNanos());
+        if (clearedDuringAttempt) {
             cleared(now);
-        } else if (wokenMeanwhile) {
+        } else if (wokenDuringAttempt) {
             woken(now);
         }
     }
@@ -87,8 +87,8 @@ final class StoreRequest {
     void failed(Throwable cause, Moment now) {
         outstanding = null;
         failure = cause;
-        long backOff = pause << Math.min(failures++, 10);
-        due = now.nanos() + Math.min(backOff, Math.max(pause, LONGEST_BACK_OFF));
+        long backOff = retryInterval << Math.min(failures++, 10);
+        due = now.nanos() + Math.min(backOff, Math.max(retryInterval, MAX_BACKOFF_NANOS));
     }
 
     /**
@@ -98,7 +98,7 @@ final class StoreRequest {
      */
     void cleared(Moment now) {
         if (outstanding != null) {
-            clearedMeanwhile = true;
+            clearedDuringAttempt = true;
         } else {
             due = Math.min(due, now.nanos());
         }
@@ -107,14 +107,14 @@ final class StoreRequest {
     /** Makes the next attempt due immediately, unless too many wake-ups within the retry interval were unsuccessful. */
     void woken(Moment now) {
         if (outstanding != null) {
-            wokenMeanwhile = true;
+            wokenDuringAttempt = true;
             return;
         }
-        if (woken == 0 || now.nanos() - wokenSince >= pause) {
+        if (woken == 0 || now.nanos() - wokenSince >= retryInterval) {
             wokenSince = now.nanos();
             woken = 0;
         }
-        long attempt = woken < MOST_WOKEN ? now.nanos() : wokenSince + pause;
+        long attempt = woken < MAX_WAKE_UPS ? now.nanos() : wokenSince + retryInterval;
         if (attempt < due) {
             due = attempt;
             woken++;
@@ -132,7 +132,7 @@ final class StoreRequest {
     /**
      * Returns the refusal for a waiter that timed out. Without any response, it is unknown whether the lock is busy.
      */
-    Refusal refusalOutOfTime() {
+    Refusal refusalOnTimeout() {
         return !wasAnswered() && outstanding != null
                 ? Refusal.storeUnavailable(new TimeoutException("no answer before the wait ended"))
                 : refusal();

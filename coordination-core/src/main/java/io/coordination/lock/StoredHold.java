@@ -15,7 +15,7 @@ final class StoredHold {
     private final Tenure tenure;
 
     /** The maximum renewal that the store grants. */
-    private final long longestRenewal;
+    private final long maxRenewal;
 
     private Moment since;
     private long until;
@@ -33,9 +33,9 @@ final class StoredHold {
     @Nullable
     CompletableFuture<Boolean> confirmation;
 
-    StoredHold(Tenure tenure, Duration longestRenewal, Moment now) {
+    StoredHold(Tenure tenure, Duration maxRenewal, Moment now) {
         this.tenure = tenure;
-        this.longestRenewal = longestRenewal.toNanos();
+        this.maxRenewal = maxRenewal.toNanos();
         this.since = now;
         this.confirmedFrom = now;
     }
@@ -48,8 +48,8 @@ final class StoredHold {
         }
     }
 
-    void limitToLongestRenewal(Moment now) {
-        endAt(Math.min(until, now.nanos() + longestRenewal), now);
+    void limitToMaxRenewal(Moment now) {
+        endAt(Math.min(until, now.nanos() + maxRenewal), now);
     }
 
     boolean isConfirmed() {
@@ -62,7 +62,7 @@ final class StoredHold {
 
     /** Whether the hold has not yet elapsed and the store can keep the remainder without this process. */
     boolean fitsInStore(Moment now) {
-        return now.nanos() < until && until - now.nanos() <= longestRenewal;
+        return now.nanos() < until && until - now.nanos() <= maxRenewal;
     }
 
     /** Checks both clocks, because the monotonic clock stops while the machine is suspended. */
@@ -71,7 +71,7 @@ final class StoredHold {
     }
 
     long due() {
-        return needsRenewals() ? Math.max(nextAttempt, until - longestRenewal) : Alarm.NEVER;
+        return needsRenewals() ? Math.max(nextAttempt, until - maxRenewal) : Alarm.NEVER;
     }
 
     /**

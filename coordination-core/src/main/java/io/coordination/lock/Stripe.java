@@ -29,7 +29,7 @@ import org.slf4j.Logger;
 final class Stripe {
 
     /** The number of idle resources to keep, because recently used resources are likely to be used again. */
-    static final int MOST_LINGERING = 8;
+    static final int MAX_LINGERING = 8;
 
     private static final Logger log = SanitizingLogger.named("io.coordination.lock");
 
@@ -38,15 +38,15 @@ final class Stripe {
     private final @Nullable FastPath fastPath;
     private final Consumer<Effect> runner;
     private final Alarm alarm;
-    private final Census census;
+    private final LockCounters counters;
 
     private final ReentrantLock lock = new ReentrantLock();
     private final BooleanSupplier tryToEnter = lock::tryLock;
     private final Map<Resource, Entry> entries = new HashMap<>();
     private final ArrayDeque<Entry> lingering = new ArrayDeque<>();
-    final TreeSet<Entry> timers = new TreeSet<>((one, other) ->
-            one.timer != other.timer ? Long.compare(one.timer, other.timer) : Long.compare(one.number, other.number));
-    private long numbers;
+    final TreeSet<Entry> timers = new TreeSet<>((first, second) ->
+            first.timer != second.timer ? Long.compare(first.timer, second.timer) : Long.compare(first.number, second.number));
+    private long nextNumber;
 
     /** A step that receives its argument as a parameter, which avoids allocating a lambda per call. */
     interface Step<A, T extends @Nullable Object> {
@@ -88,17 +88,17 @@ final class Stripe {
             @Nullable FastPath fastPath,
             Consumer<Effect> runner,
             Alarm alarm,
-            Census census) {
+            LockCounters counters) {
         this.time = time;
         this.tickets = tickets;
         this.fastPath = fastPath;
         this.runner = runner;
         this.alarm = alarm;
-        this.census = census;
+        this.counters = counters;
     }
 
     <T extends @Nullable Object> T step(Resource resource, BiFunction<ResourceLock, Moment, T> step) {
-        return step(resource, step, (lock, given, now) -> given.apply(lock, now));
+        return step(resource, step, (lock, function, now) -> function.apply(lock, now));
     }
 
     <A, T extends @Nullable Object> T step(Resource resource, A argument, Step<A, T> step) {
@@ -109,12 +109,12 @@ final class Stripe {
         try {
             entry = entries.get(resource);
             if (entry == null) {
-                entry = new Entry(resource, numbers++, tickets, fastPath);
+                entry = new Entry(resource, nextNumber++, tickets, fastPath);
                 entries.put(resource, entry);
             }
             if (!entry.active) {
                 entry.active = true;
-                census.entryAdded();
+                counters.entryAdded();
             }
             result = step.take(entry.lock, argument, time.now());
             first = claim(entry);
@@ -171,7 +171,7 @@ final class Stripe {
 
     void shutDown() {
         List<Resource> resources = new ArrayList<>();
-        forEach((resource, each) -> resources.add(resource));
+        forEach((resource, resourceLock) -> resources.add(resource));
         resources.forEach(resource -> stepIfPresent(resource, ResourceLock::shutDown));
     }
 
@@ -181,11 +181,11 @@ final class Stripe {
      */
     void releaseLeasesOfExitingThreads() {
         List<Grant> held = new ArrayList<>();
-        forEach((resource, each) -> Optional.ofNullable(each.held()).ifPresent(held::add));
+        forEach((resource, resourceLock) -> Optional.ofNullable(resourceLock.held()).ifPresent(held::add));
         for (Grant grant : held) {
             RunningBody work = grant.work;
             if (work != null && work.isExiting()) {
-                stepIfPresent(grant.waiter.resource, (each, now) -> each.released(grant, now));
+                stepIfPresent(grant.waiter.resource, (resourceLock, now) -> resourceLock.released(grant, now));
             }
         }
     }
@@ -201,10 +201,10 @@ final class Stripe {
         }
     }
 
-    void forEach(BiConsumer<Resource, ResourceLock> look) {
+    void forEach(BiConsumer<Resource, ResourceLock> action) {
         enter();
         try {
-            entries.forEach((resource, entry) -> look.accept(resource, entry.lock));
+            entries.forEach((resource, entry) -> action.accept(resource, entry.lock));
         } finally {
             lock.unlock();
         }
@@ -240,8 +240,8 @@ final class Stripe {
         while (effect != null) {
             try {
                 runner.accept(effect);
-            } catch (RuntimeException | Error failed) {
-                log.error("{} failed. Later steps still run. Please report this as a bug.", effect, failed);
+            } catch (RuntimeException | Error ex) {
+                log.error("{} failed. Later steps still run. Please report this as a bug.", effect, ex);
             }
             enter();
             try {
@@ -269,7 +269,7 @@ final class Stripe {
         if (entry.active && entry.lock.isIdle()) {
             entry.active = false;
             linger(entry);
-            census.entryRemoved();
+            counters.entryRemoved();
         }
     }
 
@@ -278,7 +278,7 @@ final class Stripe {
             idle.lingering = true;
             lingering.add(idle);
         }
-        if (lingering.size() > MOST_LINGERING) {
+        if (lingering.size() > MAX_LINGERING) {
             Entry oldest = lingering.remove();
             oldest.lingering = false;
             if (!oldest.active) {

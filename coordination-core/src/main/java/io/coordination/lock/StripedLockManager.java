@@ -39,12 +39,12 @@ final class StripedLockManager implements DistributedLockManager {
     private final Executor executor;
     private final UnaryOperator<Runnable> decorator;
     private final LockOptions defaults;
-    private final Duration longestLease;
+    private final Duration maxLease;
     private final Map<String, LockOptions> named;
-    private final UnaryOperator<String> keyOfName;
+    private final UnaryOperator<String> optionsKeyResolver;
     private final Tickets tickets;
     private final @Nullable Scheduler ownScheduler;
-    private final Census census;
+    private final LockCounters counters;
     private final Alarm alarm;
     private final EffectRunner runner;
     private final Stripe[] stripes = new Stripe[STRIPES];
@@ -53,8 +53,8 @@ final class StripedLockManager implements DistributedLockManager {
     private final PermitQueues permits;
     private final LockStatuses statuses;
     private final GuardedLeases guarded;
-    private final LeaseHandle.Manager forHandles;
-    private final Stripe.Step<LockOptions, Waiter> want = this::want;
+    private final LeaseHandle.Manager handleManager;
+    private final Stripe.Step<LockOptions, Waiter> acquireStep = this::acquireStep;
     private final BiConsumer<Waiter, Refusal> refuse = this::refuse;
     private final ThreadLocal<@Nullable Holder> holders = new ThreadLocal<>();
     private final WakeUps.@Nullable Subscription wakeUps;
@@ -65,32 +65,32 @@ final class StripedLockManager implements DistributedLockManager {
         this.decorator = from.decorator;
         this.defaults = from.defaultOptions;
         this.named = from.namedOptions;
-        this.keyOfName = from.keyOfName;
-        this.longestLease = store.longestLease();
+        this.optionsKeyResolver = from.keyOfName;
+        this.maxLease = store.longestLease();
         this.tickets = tickets;
         this.guarded = new GuardedLeases(from.guard);
         Scheduler scheduler = from.scheduler != null ? from.scheduler : new SystemScheduler(time);
         this.ownScheduler = from.scheduler != null ? null : scheduler;
-        this.census = new Census(from.maximumWaiting, from.maximumResources);
-        this.runner = new EffectRunner(store, from.observers, census, this::stripe, time);
-        this.forHandles = new LeaseHandle.Manager(
+        this.counters = new LockCounters(from.maximumWaiting, from.maximumResources);
+        this.runner = new EffectRunner(store, from.observers, counters, this::stripe, time);
+        this.handleManager = new LeaseHandle.Manager(
                 time,
                 this::stripe,
                 frames,
                 new WorkListeners(from.workListeners, time),
-                new HoldLimit(longestLease),
+                new HoldLimit(maxLease),
                 this::callback);
         this.alarm = new Alarm(scheduler, this::tick);
         this.blockedHolders =
                 new BlockedHolders(time, scheduler, resource -> stripe(resource).read(resource, ResourceLock::held));
         FastPath fastPath = store instanceof LocalLeaseStore local ? local.fastPath(time) : null;
-        Arrays.setAll(stripes, i -> new Stripe(time, tickets, fastPath, runner::run, alarm, census));
+        Arrays.setAll(stripes, i -> new Stripe(time, tickets, fastPath, runner::run, alarm, counters));
         this.permits = new PermitQueues(
-                new PermitQueues.Manager(time, scheduler, tickets, store, census, runner, this::stripe));
+                new PermitQueues.Manager(time, scheduler, tickets, store, counters, runner, this::stripe));
         this.statuses = new LockStatuses(time, List.of(stripes), this::stripe, permits);
         this.wakeUps = from.wakeUps == null
                 ? null
-                : from.wakeUps.subscribe(resource -> stripe(resource).stepIfPresent(resource, ResourceLock::woken));
+                : from.wakeUps.subscribe(resource -> stripe(resource).stepIfPresent(resource, ResourceLock::onWakeUp));
     }
 
     @Override
@@ -122,7 +122,7 @@ final class StripedLockManager implements DistributedLockManager {
 
     private Lease leaseOfThisThread(Waiter waiter, Outcome outcome) {
         LeaseHandle lease = lease(waiter, outcome);
-        lease.belongsToCallingThread();
+        lease.assignToCallingThread();
         return lease;
     }
 
@@ -131,10 +131,10 @@ final class StripedLockManager implements DistributedLockManager {
             guarded.await(lease);
             LeaseHandle.forEach(LeaseHandle.prepareThreadFor(lease), LeaseHandle::storeHold);
             return lease;
-        } catch (InterruptedException | RuntimeException | Error failed) {
+        } catch (InterruptedException | RuntimeException | Error ex) {
             LeaseHandle.forEach(lease, LeaseHandle::closeUnused);
             lease.closeAndWait();
-            throw failed;
+            throw ex;
         }
     }
 
@@ -169,8 +169,8 @@ final class StripedLockManager implements DistributedLockManager {
     private Runnable decorated(Runnable callback) {
         try {
             return decorator.apply(callback);
-        } catch (RuntimeException failed) {
-            log.warn("A callback decorator failed, so the callback runs undecorated: {}", failed.toString());
+        } catch (RuntimeException ex) {
+            log.warn("A callback decorator failed, so the callback runs undecorated: {}", ex.toString());
             return callback;
         }
     }
@@ -222,7 +222,7 @@ final class StripedLockManager implements DistributedLockManager {
 
     @Override
     public LockOptions optionsFor(Resource resource) {
-        return named.getOrDefault(keyOfName.apply(resource.name()), defaults);
+        return named.getOrDefault(optionsKeyResolver.apply(resource.name()), defaults);
     }
 
     @Override
@@ -241,8 +241,8 @@ final class StripedLockManager implements DistributedLockManager {
     }
 
     @Override
-    public List<Acquisition> acquisitions(Resource resource, int most) {
-        return statuses.acquisitions(resource, most);
+    public List<Acquisition> acquisitions(Resource resource, int limit) {
+        return statuses.acquisitions(resource, limit);
     }
 
     @Override
@@ -252,17 +252,17 @@ final class StripedLockManager implements DistributedLockManager {
 
     @Override
     public CompletableFuture<@Nullable Void> shutDown() {
-        census.shutDown();
+        counters.shutDown();
         permits.shutDown();
         for (Stripe stripe : stripes) {
             stripe.shutDown();
         }
-        return census.whenIdle();
+        return counters.whenIdle();
     }
 
     @Override
     public CompletableFuture<@Nullable Void> whenIdle() {
-        return census.whenIdle();
+        return counters.whenIdle();
     }
 
     @Override
@@ -302,45 +302,45 @@ final class StripedLockManager implements DistributedLockManager {
             }
             frames.publish();
             try (var blocked =
-                    blockedHolders.add(waiter, PermitQueues.wantedBy(waiter), refusal -> refuse(waiter, refusal))) {
+                    blockedHolders.add(waiter, PermitQueues.candidateResources(waiter), refusal -> refuse(waiter, refusal))) {
                 return guarded.outcomeOf(waiter, refuse);
             }
         } catch (InterruptedException interrupted) {
             giveUp(waiter);
             throw interrupted;
-        } catch (ExecutionException impossible) {
-            throw new IllegalStateException("A wait must not complete exceptionally", impossible);
+        } catch (ExecutionException unexpected) {
+            throw new IllegalStateException("A wait must not complete exceptionally", unexpected);
         }
     }
 
-    private Waiter begin(Resource resource, LockOptions wanted) {
+    private Waiter begin(Resource resource, LockOptions requestedOptions) {
         Objects.requireNonNull(resource, "resource");
-        Objects.requireNonNull(wanted, "options");
-        LockOptions options = wanted.lease().compareTo(longestLease) > 0 ? wanted.withLease(longestLease) : wanted;
+        Objects.requireNonNull(requestedOptions, "options");
+        LockOptions options = requestedOptions.lease().compareTo(maxLease) > 0 ? requestedOptions.withLease(maxLease) : requestedOptions;
 
         if (options.permits() > 1) {
-            Permit.requireRoomForNumbers(resource, options.permits());
+            Permit.requireSpaceForSuffix(resource, options.permits());
             runner.permitsRequested(resource, options.permits());
         }
-        Refusal refusal = census.admit();
+        Refusal refusal = counters.admit();
         if (refusal == null && options.permits() == 1) {
-            return stripe(resource).step(resource, options, want);
+            return stripe(resource).step(resource, options, acquireStep);
         }
         Waiter waiter = new Waiter(resource, options, holder(), new Ticket(0, tickets.process()), time.now());
         if (refusal == null) {
             permits.add(waiter);
         } else {
-            runner.turnAway(waiter, refusal, waiter.since);
+            runner.reject(waiter, refusal, waiter.since);
         }
         return waiter;
     }
 
-    private Waiter want(ResourceLock lock, LockOptions options, Moment now) {
-        if (census.isShuttingDown()) {
+    private Waiter acquireStep(ResourceLock lock, LockOptions options, Moment now) {
+        if (counters.isShuttingDown()) {
             // The caller was admitted just before shutdown, which may already have processed this stripe.
             lock.shutDown(now);
         }
-        return lock.want(options, holder(), now);
+        return lock.acquire(options, holder(), now);
     }
 
     private Holder holder() {
@@ -368,7 +368,7 @@ final class StripedLockManager implements DistributedLockManager {
                     ? new LockNotAcquiredException(waiter.resource, refusal, waited)
                     : new LockDeadlockException(waiter.resource, refusal, waited);
         }
-        return new LeaseHandle((Grant) outcome, forHandles);
+        return new LeaseHandle((Grant) outcome, handleManager);
     }
 
     private void giveUp(Waiter waiter) {

@@ -11,21 +11,21 @@ import org.jspecify.annotations.Nullable;
 final class Tenure {
 
     /** The maximum number of in-process handovers while another process may be waiting. */
-    static final int HAND_OVERS_BEFORE_OTHERS = 8;
+    static final int MAX_CONTENDED_HAND_OVERS = 8;
 
     /** In-process handovers stop after this time if another process may be waiting. */
-    private static final long TIME_BEFORE_OTHERS = Duration.ofMillis(20).toNanos();
+    private static final long MAX_CONTENDED_NANOS = Duration.ofMillis(20).toNanos();
 
-    private static final long LARGEST_MARGIN = Duration.ofMillis(50).toNanos();
+    private static final long MAX_MARGIN = Duration.ofMillis(50).toNanos();
 
     final Ticket ticket;
     final Duration lease;
 
     private final long base;
     private volatile Moment countsFrom;
-    private @Nullable Moment othersSince;
+    private @Nullable Moment contendedSince;
     private short handOvers;
-    private byte handOversWithOthers;
+    private byte contendedHandOvers;
     private long renewalDue;
     private boolean renewalUnanswered;
 
@@ -38,18 +38,18 @@ final class Tenure {
     }
 
     static Tenure of(LeaseRequest request, AcquireAnswer.Granted granted, Moment now) {
-        Tenure begun = new Tenure(request.ticket(), request.lease(), granted.tokenBase(), granted.countsFrom());
-        begun.noteOthers(granted.othersMayWait(), now);
-        return begun;
+        Tenure tenure = new Tenure(request.ticket(), request.lease(), granted.tokenBase(), granted.countsFrom());
+        tenure.recordContention(granted.othersMayWait(), now);
+        return tenure;
     }
 
     /** Whether the lease has expired for its holder, according to the faster of its two clocks. */
-    boolean isOver(Moment now) {
-        return now.nanosSince(countsFrom) >= authority();
+    boolean isExpired(Moment now) {
+        return now.nanosSince(countsFrom) >= usableNanos();
     }
 
     long deadline() {
-        return countsFrom.nanos() + authority();
+        return countsFrom.nanos() + usableNanos();
     }
 
     /** Returns the time until which the store keeps the lease, at a minimum. */
@@ -58,7 +58,7 @@ final class Tenure {
     }
 
     Duration remaining(Moment now) {
-        return Duration.ofNanos(Math.max(0, authority() - now.nanosSince(countsFrom)));
+        return Duration.ofNanos(Math.max(0, usableNanos() - now.nanosSince(countsFrom)));
     }
 
     short handOvers() {
@@ -79,25 +79,25 @@ final class Tenure {
                 && next.options.renew()
                 && next.options.lease().equals(lease)
                 && now.nanosSince(countsFrom) < lease.toNanos() / 3
-                && !othersAreDue(now);
+                && !mustYield(now);
     }
 
     void handOver() {
         handOvers++;
-        if (othersSince != null) {
-            handOversWithOthers++;
+        if (contendedSince != null) {
+            contendedHandOvers++;
         }
     }
 
     /** The holder may rely on the lease minus a margin, which covers the time between reading the clock and acting. */
-    private long authority() {
-        return lease.toNanos() - Math.min(LARGEST_MARGIN, lease.toNanos() / 10);
+    private long usableNanos() {
+        return lease.toNanos() - Math.min(MAX_MARGIN, lease.toNanos() / 10);
     }
 
-    private boolean othersAreDue(Moment now) {
-        return othersSince != null
-                && (handOversWithOthers >= HAND_OVERS_BEFORE_OTHERS
-                        || now.nanosSince(othersSince) >= TIME_BEFORE_OTHERS);
+    private boolean mustYield(Moment now) {
+        return contendedSince != null
+                && (contendedHandOvers >= MAX_CONTENDED_HAND_OVERS
+                        || now.nanosSince(contendedSince) >= MAX_CONTENDED_NANOS);
     }
 
     long renewalDue() {
@@ -108,7 +108,7 @@ final class Tenure {
      * Records that a renewal is being sent, and returns whether the previous renewal went unanswered. If this one is
      * also unanswered, another follows well within the lease.
      */
-    boolean renewalLeaves(Moment now) {
+    boolean renewalSent(Moment now) {
         boolean unanswered = renewalUnanswered;
         renewalUnanswered = true;
         renewalDue = now.nanos() + lease.toNanos() / 12;
@@ -117,7 +117,7 @@ final class Tenure {
 
     void renewed(RenewAnswer.Renewed answer, Moment now) {
         renewalUnanswered = false;
-        noteOthers(answer.othersMayWait(), now);
+        recordContention(answer.othersMayWait(), now);
         if (answer.countsFrom().nanos() > countsFrom.nanos()) {
             countsFrom = answer.countsFrom();
         }
@@ -139,12 +139,12 @@ final class Tenure {
         renewalDue = countsFrom.nanos() + lease.toNanos() / 3 - spread;
     }
 
-    void noteOthers(boolean othersMayWait, Moment now) {
+    void recordContention(boolean othersMayWait, Moment now) {
         if (!othersMayWait) {
-            othersSince = null;
-            handOversWithOthers = 0;
-        } else if (othersSince == null) {
-            othersSince = now;
+            contendedSince = null;
+            contendedHandOvers = 0;
+        } else if (contendedSince == null) {
+            contendedSince = now;
         }
     }
 }

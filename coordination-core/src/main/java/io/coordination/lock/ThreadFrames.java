@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
 /** The open frames of each thread, innermost first. Within a frame the thread may re-enter its lease. */
 final class ThreadFrames {
 
-    private final ThreadLocal<Open> open = ThreadLocal.withInitial(Open::new);
+    private final ThreadLocal<FrameStack> stacks = ThreadLocal.withInitial(FrameStack::new);
 
     /** A transaction may keep thousands of frames and close the outermost first, so no operation scans all frames. */
-    private static final class Open {
+    private static final class FrameStack {
         @Nullable
         Frame innermost;
 
@@ -31,7 +31,7 @@ final class ThreadFrames {
     }
 
     LeaseFrame push(LeaseHandle lease, OnLost onLost) {
-        Open frames = open.get();
+        FrameStack frames = stacks.get();
         Frame frame = new Frame(lease, frames, onLost);
         frame.outer = frames.innermost;
         if (frame.outer != null) {
@@ -44,14 +44,14 @@ final class ThreadFrames {
 
     @Nullable
     Lease innermost() {
-        Frame frame = open.get().innermost;
+        Frame frame = stacks.get().innermost;
         return frame == null ? null : frame.current;
     }
 
     /** Makes a group the current lease while the frame of its last lease is the innermost frame. */
     static void setCurrent(LeaseFrame frame, Lease group) {
-        if (frame instanceof Frame own) {
-            own.current = group;
+        if (frame instanceof Frame threadFrame) {
+            threadFrame.current = group;
         }
     }
 
@@ -59,27 +59,27 @@ final class ThreadFrames {
      * Counts a handle that the calling thread has acquired. Returns the counter to increment when the handle is closed.
      */
     AtomicInteger countHandle() {
-        Open frames = open.get();
+        FrameStack frames = stacks.get();
         frames.handles++;
         return frames.closedHandles;
     }
 
     /** Returns false if the calling thread holds no lease and therefore cannot be part of a deadlock. */
     boolean mayHoldLease() {
-        Open frames = open.get();
+        FrameStack frames = stacks.get();
         return frames.innermost != null || frames.handles != frames.closedHandles.get();
     }
 
     /** Publishes the calling thread's frames for deadlock detection. Each frame is published once. */
     void publish() {
-        for (Frame frame = open.get().innermost; frame != null && !frame.isPublished; frame = frame.outer) {
+        for (Frame frame = stacks.get().innermost; frame != null && !frame.isPublished; frame = frame.outer) {
             frame.isPublished = true;
             frame.lease.grant().frames().add(RunningBody.thread(), frame);
         }
     }
 
     void ensureHeld() {
-        for (Frame frame = open.get().innermost; frame != null; frame = frame.outer) {
+        for (Frame frame = stacks.get().innermost; frame != null; frame = frame.outer) {
             if (!frame.lease.isClosed()) {
                 frame.lease.ensureHeld();
             }
@@ -93,7 +93,7 @@ final class ThreadFrames {
     @Nullable
     Lease reenter(Resource resource) {
         Objects.requireNonNull(resource, "resource");
-        Open frames = open.get();
+        FrameStack frames = stacks.get();
         Frame frame = frames.innermost == null ? null : frames.byResource.get(resource);
         while (frame != null && (frame.isClosed || frame.lease.isClosed())) {
             frame = frame.outerOfResource;
@@ -108,14 +108,14 @@ final class ThreadFrames {
         private final RunningBody body = new RunningBody();
         private final @Nullable Consumer<LeaseLoss> interrupter;
 
-        private final Open frames;
+        private final FrameStack frames;
         private @Nullable Frame outer;
         private @Nullable Frame inner;
         private @Nullable Frame outerOfResource;
         private boolean isClosed;
         private boolean isPublished;
 
-        Frame(LeaseHandle lease, Open frames, OnLost onLost) {
+        Frame(LeaseHandle lease, FrameStack frames, OnLost onLost) {
             this.frames = frames;
             this.lease = lease;
             this.current = lease;
@@ -149,12 +149,12 @@ final class ThreadFrames {
             } else {
                 frames.innermost = outer;
             }
-            frames.byResource.computeIfPresent(lease.grant().waiter.requested, (same, innermost) -> {
-                Frame left = innermost;
-                while (left != null && left.isClosed) {
-                    left = left.outerOfResource;
+            frames.byResource.computeIfPresent(lease.grant().waiter.requested, (key, innermost) -> {
+                Frame remaining = innermost;
+                while (remaining != null && remaining.isClosed) {
+                    remaining = remaining.outerOfResource;
                 }
-                return left;
+                return remaining;
             });
         }
 

@@ -28,16 +28,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ThreadedLeaseStore implements LeaseStore, AutoCloseable {
 
-    private static final int SINGLE_CALLS_AT_ONCE = 4;
+    private static final int MAX_CONCURRENT_SINGLE_CALLS = 4;
 
     /** Each blocking batch needs its own connection. */
-    private static final int BLOCKING_BATCHES_AT_ONCE = 2;
+    private static final int MAX_CONCURRENT_BLOCKING_BATCHES = 2;
 
     /**
      * Asynchronous batches share a connection. With fewer, the server, the network and this process wait for each
      * other; with more, the batches get too small.
      */
-    private static final int ASYNCHRONOUS_BATCHES_AT_ONCE = 12;
+    private static final int MAX_CONCURRENT_ASYNC_BATCHES = 12;
 
     /** Twice the default resource limit, because each resource may have both a release and an acquisition pending. */
     private static final int MAXIMUM_WAITING = 200_000;
@@ -58,17 +58,17 @@ public final class ThreadedLeaseStore implements LeaseStore, AutoCloseable {
      * source must use the same clock.
      */
     public ThreadedLeaseStore(
-            BlockingLeaseStore store, String name, Duration patience, TimeSource time, Scheduler scheduler) {
+            BlockingLeaseStore store, String name, Duration timeout, TimeSource time, Scheduler scheduler) {
         this.store = store;
-        this.timeout = patience;
+        this.timeout = timeout;
         BatchSender sender = new BatchSender(store);
-        Limits limits = sender.sendsSeveral()
+        Limits limits = sender.supportsBatches()
                 ? new Limits(
                         LeaseBatches.MAXIMUM_SIZE,
-                        sender.blocks() ? BLOCKING_BATCHES_AT_ONCE : ASYNCHRONOUS_BATCHES_AT_ONCE,
+                        sender.blocks() ? MAX_CONCURRENT_BLOCKING_BATCHES : MAX_CONCURRENT_ASYNC_BATCHES,
                         MAXIMUM_WAITING,
-                        patience)
-                : new Limits(1, SINGLE_CALLS_AT_ONCE, MAXIMUM_WAITING, patience);
+                        timeout)
+                : new Limits(1, MAX_CONCURRENT_SINGLE_CALLS, MAXIMUM_WAITING, timeout);
         this.threads = Workers.atMost(limits.batches() + 1, limits.batches() + 1, name);
         this.checks = Workers.atMost(1, 100, name + "-check");
         this.dispatcher = new BatchDispatcher(
@@ -86,7 +86,7 @@ public final class ThreadedLeaseStore implements LeaseStore, AutoCloseable {
 
                     @Override
                     public Throwable timedOut() {
-                        return noteTimeout();
+                        return recordTimeout();
                     }
                 });
     }
@@ -108,9 +108,9 @@ public final class ThreadedLeaseStore implements LeaseStore, AutoCloseable {
 
     @Override
     public @Nullable String bottleneck() {
-        String ofStore = store.bottleneck();
-        if (ofStore != null || lastFailure != null || !dispatcher.renewalsAreBehind()) {
-            return ofStore;
+        String storeBottleneck = store.bottleneck();
+        if (storeBottleneck != null || lastFailure != null || !dispatcher.renewalsAreBehind()) {
+            return storeBottleneck;
         }
         return "The store does not keep up with the renewals of the held leases, which take priority." + " Check the store, hold fewer leases, or make them longer.";
     }
@@ -139,8 +139,8 @@ public final class ThreadedLeaseStore implements LeaseStore, AutoCloseable {
                     .orElse(null);
         } catch (ExecutionException failed) {
             problem = failed.getCause();
-        } catch (TimeoutException late) {
-            Throwable unused = noteTimeout();
+        } catch (TimeoutException timedOut) {
+            Throwable unused = recordTimeout();
         } catch (RejectedExecutionException closed) {
             problem = closed;
         } catch (InterruptedException interrupted) {
@@ -157,11 +157,11 @@ public final class ThreadedLeaseStore implements LeaseStore, AutoCloseable {
         checks.shutdown();
     }
 
-    private TimeoutException noteTimeout() {
+    private TimeoutException recordTimeout() {
         String bottleneck = bottleneck();
-        Throwable before = lastFailure;
-        TimeoutException late = new TimeoutException("no answer within " + timeout.toMillis() + " ms" + (before == null ? "" : "; an earlier call failed: " + before) + (bottleneck == null ? "" : ". " + bottleneck));
-        problem = late;
-        return late;
+        Throwable previousFailure = lastFailure;
+        TimeoutException timedOut = new TimeoutException("no answer within " + timeout.toMillis() + " ms" + (previousFailure == null ? "" : "; an earlier call failed: " + previousFailure) + (bottleneck == null ? "" : ". " + bottleneck));
+        problem = timedOut;
+        return timedOut;
     }
 }

@@ -25,7 +25,7 @@ class Waiter extends CompletableFuture<Outcome> {
     boolean isNextToHolder;
 
     /** Whether observers have been notified that this waiter is waiting. */
-    boolean told;
+    boolean isReported;
 
     /**
      * The thread blocked on this waiter, or null if there is none. Other threads read it only for display and may see a
@@ -41,7 +41,7 @@ class Waiter extends CompletableFuture<Outcome> {
     /** Creates a waiter that represents the caller as the holder of one permit. */
     Waiter(Waiter caller, Resource permit) {
         this(permit, caller.resource, caller.options, caller.holder, caller.ticket, caller.since);
-        this.told = caller.told;
+        this.isReported = caller.isReported;
         this.thread = caller.thread;
     }
 
@@ -64,7 +64,7 @@ class Waiter extends CompletableFuture<Outcome> {
      * A waiter that tries once has no deadline of its own. It times out if the store does not respond within one lease
      * duration.
      */
-    long waitEnds() {
+    long deadline() {
         return since.nanos() + (triesOnce() ? options.lease().toNanos() : options.waitNanos());
     }
 }

@@ -13,42 +13,42 @@ final class Waiters {
     final ArrayDeque<Waiter> queue = new ArrayDeque<>(2);
 
     /** No waiter times out before this time, so a step need not scan all waiters. */
-    private long earliestEnd = Long.MAX_VALUE;
+    private long earliestDeadline = Long.MAX_VALUE;
 
     void add(Waiter waiter) {
-        long end = waiter.waitEnds();
-        earliestEnd = queue.isEmpty() ? end : Math.min(earliestEnd, end);
+        long end = waiter.deadline();
+        earliestDeadline = queue.isEmpty() ? end : Math.min(earliestDeadline, end);
         queue.add(waiter);
     }
 
     /** Reports that a waiter is waiting, at most once per waiter. */
-    static void tell(Waiter waiter, Queue<Effect> effects) {
-        if (!waiter.told) {
-            waiter.told = true;
+    static void reportWaiting(Waiter waiter, Queue<Effect> effects) {
+        if (!waiter.isReported) {
+            waiter.isReported = true;
             effects.add(new Effect.Waiting(waiter));
         }
     }
 
-    void tellAll(Queue<Effect> effects) {
-        queue.forEach(waiter -> tell(waiter, effects));
+    void reportAllWaiting(Queue<Effect> effects) {
+        queue.forEach(waiter -> reportWaiting(waiter, effects));
     }
 
-    List<Waiter> takeThoseOutOfTime(Moment now) {
+    List<Waiter> takeTimedOut(Moment now) {
         if (due() > now.nanos()) {
             return List.of();
         }
-        List<Waiter> taken = take(waiter -> waiter.waitEnds() <= now.nanos());
-        earliestEnd = queue.stream().mapToLong(Waiter::waitEnds).min().orElse(Long.MAX_VALUE);
+        List<Waiter> taken = take(waiter -> waiter.deadline() <= now.nanos());
+        earliestDeadline = queue.stream().mapToLong(Waiter::deadline).min().orElse(Long.MAX_VALUE);
         return taken;
     }
 
     long due() {
-        return queue.isEmpty() ? Long.MAX_VALUE : earliestEnd;
+        return queue.isEmpty() ? Long.MAX_VALUE : earliestDeadline;
     }
 
-    List<Waiter> take(Predicate<Waiter> which) {
+    List<Waiter> take(Predicate<Waiter> filter) {
         List<Waiter> taken = new ArrayList<>();
-        queue.removeIf(waiter -> which.test(waiter) && taken.add(waiter));
+        queue.removeIf(waiter -> filter.test(waiter) && taken.add(waiter));
         return taken;
     }
 }

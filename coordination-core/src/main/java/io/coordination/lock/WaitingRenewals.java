@@ -14,31 +14,31 @@ final class WaitingRenewals {
 
     private record Key(Resource resource, Ticket ticket, Duration lease) {}
 
-    /** @param leaseEnds an estimate, based on a lease being renewed after a third of its duration */
-    private record Place(StoreCall call, long leaseEnds) {}
+    /** @param expiresAt an estimate, based on a lease being renewed after a third of its duration */
+    private record QueuedRenewal(StoreCall call, long expiresAt) {}
 
     private final Map<Key, StoreCall> byLease = new HashMap<>();
-    private final PriorityQueue<Place> places = new PriorityQueue<>(Comparator.comparingLong(Place::leaseEnds));
+    private final PriorityQueue<QueuedRenewal> queue = new PriorityQueue<>(Comparator.comparingLong(QueuedRenewal::expiresAt));
 
     void add(StoreCall call) {
         StoreCall waiting = byLease.putIfAbsent(key(call), call);
         if (waiting != null) {
             waiting.merge(call);
         } else {
-            places.add(new Place(call, call.queuedAt + leaseNanos(call) * 2 / 3));
+            queue.add(new QueuedRenewal(call, call.queuedAt + leaseNanos(call) * 2 / 3));
         }
     }
 
     /** Removes and returns the pending renewal for the same lease as a sent renewal, or null if there is none. */
     @Nullable
-    StoreCall removeRepetition(StoreCall sent) {
+    StoreCall removeDuplicate(StoreCall sent) {
         return byLease.remove(key(sent));
     }
 
     List<StoreCall> take(int limit) {
         List<StoreCall> taken = new ArrayList<>();
         for (StoreCall call = first(); call != null && taken.size() < limit; call = first()) {
-            places.remove();
+            queue.remove();
             byLease.remove(key(call));
             taken.add(call);
         }
@@ -56,10 +56,10 @@ final class WaitingRenewals {
     }
 
     private @Nullable StoreCall first() {
-        while (!places.isEmpty() && places.element().call().isDone) {
-            places.remove();
+        while (!queue.isEmpty() && queue.element().call().isDone) {
+            queue.remove();
         }
-        return places.isEmpty() ? null : places.element().call();
+        return queue.isEmpty() ? null : queue.element().call();
     }
 
     private static long leaseNanos(StoreCall call) {

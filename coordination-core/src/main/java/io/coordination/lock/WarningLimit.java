@@ -13,7 +13,7 @@ final class WarningLimit {
     private static final long PERIOD = TimeUnit.SECONDS.toNanos(10);
 
     private final TimeSource time;
-    private long periodBegan;
+    private long periodStart;
     private int warnings;
 
     WarningLimit(TimeSource time) {
@@ -23,8 +23,8 @@ final class WarningLimit {
     boolean isAllowed() {
         long now = time.nanos();
         synchronized (this) {
-            if (warnings == 0 || now - periodBegan >= PERIOD) {
-                periodBegan = now;
+            if (warnings == 0 || now - periodStart >= PERIOD) {
+                periodStart = now;
                 warnings = 0;
             }
             return ++warnings <= WARNINGS;

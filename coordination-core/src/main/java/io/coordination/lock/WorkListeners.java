@@ -15,7 +15,7 @@ final class WorkListeners {
     private final ThreadLocal<LastCall> lastCall = ThreadLocal.withInitial(LastCall::new);
 
     private static final class LastCall {
-        long began = Long.MIN_VALUE;
+        long startedAt = Long.MIN_VALUE;
 
         /** Distinguishes a repeated call from a new grant if the clock has not advanced. */
         @Nullable
@@ -32,10 +32,10 @@ final class WorkListeners {
             return;
         }
         LastCall last = lastCall.get();
-        if (last.began < grantedAt || (last.began == grantedAt && !lease.token().equals(last.token))) {
-            long began = time.nanos();
+        if (last.startedAt < grantedAt || (last.startedAt == grantedAt && !lease.token().equals(last.token))) {
+            long startedAt = time.nanos();
             listeners.forEach(listener -> listener.beforeWork(lease));
-            last.began = began;
+            last.startedAt = startedAt;
             last.token = lease.token();
         }
     }

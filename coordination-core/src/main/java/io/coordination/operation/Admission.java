@@ -12,7 +12,7 @@ sealed interface Admission {
     record Joined(OperationHandle<?> other) implements Admission {}
 
     /** A nested operation cannot start until this wait has ended. */
-    record Blocked(Wait by) implements Admission {}
+    record Blocked(Wait blocker) implements Admission {}
 
     /**
      * The submission was refused and nothing changed. The path contains the ids along a cycle, or the two ids of an

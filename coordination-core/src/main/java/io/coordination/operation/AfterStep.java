@@ -33,7 +33,7 @@ final class AfterStep implements Effects {
             Alarm alarm,
             Executor callbacks,
             Consumer<OperationCall<?>> workers,
-            Runnable moved) {}
+            Runnable signalProgress) {}
 
     private final Targets targets;
     private final boolean isOnTimer;
@@ -50,7 +50,7 @@ final class AfterStep implements Effects {
     }
 
     @Override
-    public void begun(Turn turn, Moment now) {
+    public void started(Turn turn, Moment now) {
         Duration waited = OperationReports.waited(turn, now);
         targets.observers.add(observer -> observer.started(turn.id, turn.operation.name(), turn.priority, waited));
         log.debug("{} is starting after waiting {}", turn, waited);
@@ -62,33 +62,33 @@ final class AfterStep implements Effects {
     }
 
     @Override
-    public void told(Turn turn, Ending how, @Nullable Object result) {
+    public void notifyCaller(Turn turn, Ending ending, @Nullable Object result) {
         effects =
-                Turn.with(effects, () -> passOn(((OperationCall<?>) turn).tell(how.outcome(), result, how.failure())));
-        targets.moved.run();
+                Turn.with(effects, () -> completeStages(((OperationCall<?>) turn).completeResult(ending.outcome(), result, ending.failure())));
+        targets.signalProgress.run();
     }
 
     /**
      * Completes a future on this thread if it has no dependent stages, and otherwise on the callback executor, because
      * the stages may block.
      */
-    private void passOn(@Nullable ResultFuture<?> future) {
+    private void completeStages(@Nullable ResultFuture<?> future) {
         if (future == null) {
             return;
         }
         if (isOnTimer || future.hasStages()) {
-            callbacks = Turn.with(callbacks, future::passOn);
+            callbacks = Turn.with(callbacks, future::propagateResult);
         } else {
-            future.passOn();
+            future.propagateResult();
         }
     }
 
     @Override
-    public void stop(Turn turn, Throwable why) {
+    public void stop(Turn turn, Throwable reason) {
         OperationCall<?> call = (OperationCall<?>) turn;
-        call.cancellation = why;
+        call.cancellation = reason;
         if (call.options.interrupt()) {
-            interrupt(call.inside);
+            interrupt(call.runningBody);
         }
         for (Runnable action : call.takeOnCancel()) {
             callbacks = Turn.with(callbacks, () -> onCancel(turn, action));
@@ -98,19 +98,19 @@ final class AfterStep implements Effects {
     private static void onCancel(Turn turn, Runnable action) {
         try {
             action.run();
-        } catch (RuntimeException | Error failed) {
-            log.warn("An onCancel action of {} failed", turn, failed);
+        } catch (RuntimeException | Error failure) {
+            log.warn("An onCancel action of {} failed", turn, failure);
         }
     }
 
     @Override
     public void stopRollback(Turn turn) {
-        interrupt(((OperationCall<?>) turn).undoing);
+        interrupt(((OperationCall<?>) turn).runningRollback);
     }
 
-    private void interrupt(@Nullable RunningBody inside) {
-        if (inside != null) {
-            effects = Turn.with(effects, inside::interrupt);
+    private void interrupt(@Nullable RunningBody runningBody) {
+        if (runningBody != null) {
+            effects = Turn.with(effects, runningBody::interrupt);
         }
     }
 
@@ -118,9 +118,9 @@ final class AfterStep implements Effects {
     public void abandoned(Turn turn, Moment now) {
         OperationCall<?> call = (OperationCall<?>) turn;
         OperationStatus status = call.status(now);
-        RollbackReport rollback = turn.begun().rollbackInside(now.nanos());
-        RunningBody inside = rollback == null ? call.inside : call.undoing;
-        Throwable stack = inside == null ? null : inside.stack();
+        RollbackReport rollback = turn.begun().runningRollback(now.nanos());
+        RunningBody runningBody = rollback == null ? call.runningBody : call.runningRollback;
+        Throwable stack = runningBody == null ? null : runningBody.stack();
         log.warn(
                 "{} {} ({}) is still running although it was cancelled {} ago; {}." + " Its turn is handled according to onAbandoned={}. Make it respond to {}.",
                 rollback == null ? "The operation" : "The rollback of",
@@ -137,7 +137,7 @@ final class AfterStep implements Effects {
         if (rollback != null) {
             targets.observers.add(observer -> observer.rollbackAbandoned(rollback));
         }
-        targets.moved.run();
+        targets.signalProgress.run();
     }
 
     @Override
@@ -146,7 +146,7 @@ final class AfterStep implements Effects {
         if (turn.caller != null) {
             turn.caller.awaits(turn);
         }
-        targets.moved.run();
+        targets.signalProgress.run();
     }
 
     @Override
@@ -157,8 +157,8 @@ final class AfterStep implements Effects {
         // Notify the caller again: the thread responsible may not have done so yet, and the result must complete before
         // the report
         effects = Turn.with(effects, () -> {
-            passOn(call.tell(report.outcome(), result, report.failure()));
-            passOn(call.complete(report));
+            completeStages(call.completeResult(report.outcome(), result, report.failure()));
+            completeStages(call.complete(report));
         });
         report.rollbacks().forEach(rollback -> targets.observers.add(observer -> observer.rolledBack(rollback)));
         targets.observers.add(observer -> observer.settled(report));
@@ -166,14 +166,14 @@ final class AfterStep implements Effects {
             targets.observers.addTask(() -> endSurrounding(call, report));
         }
         call.signalTurn();
-        targets.moved.run();
+        targets.signalProgress.run();
     }
 
     private static void endSurrounding(OperationCall<?> call, OperationReport report) {
         try {
             call.surrounding.ended(report);
-        } catch (RuntimeException | Error failed) {
-            log.error("The surrounding of {} failed after the operation had finished", call, failed);
+        } catch (RuntimeException | Error failure) {
+            log.error("The surrounding of {} failed after the operation had finished", call, failure);
         }
     }
 
@@ -184,21 +184,21 @@ final class AfterStep implements Effects {
                 .toList();
         log.warn(
                 "No progress in {} for {} although {} operations are queued. Running: {}",
-                targets.lifecycle.turns.book.rules.executor(),
+                targets.lifecycle.turns.registry.rules.executor(),
                 since,
-                targets.lifecycle.turns.book.queued,
+                targets.lifecycle.turns.registry.queued,
                 running);
         targets.observers.add(observer -> observer.stalled(since, running));
     }
 
     @Override
-    public void shortOfSlots() {
-        TurnRules rules = targets.lifecycle.turns.book.rules;
+    public void slotShortage() {
+        TurnRules rules = targets.lifecycle.turns.registry.rules;
         log.warn(
                 "An operation has waited {} s or more only for a slot: the executor \"{}\" runs {} at" + " a time, even if their keys differ. If operations may run concurrently, raise" + " coordination.operations.concurrency, or OperationExecutorBuilder.concurrency for a" + " custom executor. If there are several slots, one is reserved for critical" + " operations. This warning is logged only once.",
-                SlotShortage.THRESHOLD.toSeconds(),
+                SlotShortageDetector.THRESHOLD.toSeconds(),
                 rules.executor(),
-                rules.slotsForAll());
+                rules.nonCriticalSlots());
     }
 
     @Override
@@ -206,7 +206,7 @@ final class AfterStep implements Effects {
         targets.alarm.ringNoLaterThan(nanos);
     }
 
-    void endShutDown(CompletableFuture<@Nullable Void> ended) {
+    void completeShutdown(CompletableFuture<@Nullable Void> ended) {
         callbacks = Turn.with(callbacks, () -> ended.complete(null));
     }
 
@@ -224,7 +224,7 @@ final class AfterStep implements Effects {
         if (begun != null) {
             begun.forEach(targets.workers);
         }
-        targets.observers.tell();
+        targets.observers.dispatch();
     }
 
     /**
@@ -233,8 +233,8 @@ final class AfterStep implements Effects {
      */
     @Nullable
     OperationCall<?> runAndTakeOne() {
-        OperationCall<?> mine = begun == null ? null : begun.remove(0);
+        OperationCall<?> taken = begun == null ? null : begun.remove(0);
         run();
-        return mine;
+        return taken;
     }
 }

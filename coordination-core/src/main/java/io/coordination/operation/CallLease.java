@@ -37,49 +37,49 @@ final class CallLease {
 
     /** Acquires the lease for the body, unless an earlier attempt already did. */
     Lease forBody(Consumer<LeaseLostException> onLost) throws InterruptedException {
-        Lease mine = held;
-        if (mine != null) {
-            mine.ensureHeld();
-            return mine;
+        Lease current = held;
+        if (current != null) {
+            current.ensureHeld();
+            return current;
         }
-        Lease taken = acquire(lock);
-        taken.onLost(loss -> onLost.accept(exceptionOf(taken)));
-        return taken;
+        Lease acquired = acquire(lock);
+        acquired.onLost(loss -> onLost.accept(exceptionOf(acquired)));
+        return acquired;
     }
 
     /** Returns the lease if it is still held, or acquires a new one if it was lost or released by the body. */
     Lease forRollback() throws InterruptedException {
-        Lease mine = held;
-        if (mine != null && mine.state() != LeaseState.LOST && mine.state() != LeaseState.RELEASED) {
-            return mine;
+        Lease current = held;
+        if (current != null && current.state() != LeaseState.LOST && current.state() != LeaseState.RELEASED) {
+            return current;
         }
-        if (mine != null) {
+        if (current != null) {
             // Otherwise the lease's own minimum hold would block the rollback
-            LockSets.closeWithoutHold(mine);
+            LockSets.closeWithoutHold(current);
             held = null;
         }
         return acquire(lock.withOptions(this::withinRollbackTimeout));
     }
 
-    private LockOptions withinRollbackTimeout(LockOptions given) {
-        Duration longest = options.rollbackTimeout();
-        Duration wait = given.waitAtMost();
-        return wait != null && wait.compareTo(longest) < 0 ? given : given.withWaitAtMost(longest);
+    private LockOptions withinRollbackTimeout(LockOptions lockOptions) {
+        Duration maxWait = options.rollbackTimeout();
+        Duration wait = lockOptions.waitAtMost();
+        return wait != null && wait.compareTo(maxWait) < 0 ? lockOptions : lockOptions.withWaitAtMost(maxWait);
     }
 
-    private Lease acquire(LockSet wanted) throws InterruptedException {
+    private Lease acquire(LockSet locks) throws InterruptedException {
         if (manager == null) {
             throw new IllegalStateException("The operation " + operation.name() + " needs the lock " + lock + ", but its executor has no lock manager. Set one with OperationExecutorBuilder.locks.");
         }
-        Lease taken = LockSets.acquire(manager, wanted);
-        held = taken;
-        return taken;
+        Lease acquired = LockSets.acquire(manager, locks);
+        held = acquired;
+        return acquired;
     }
 
     @Nullable
     LeaseLostException loss() {
-        Lease mine = held;
-        return mine == null || mine.state() != LeaseState.LOST ? null : exceptionOf(mine);
+        Lease current = held;
+        return current == null || current.state() != LeaseState.LOST ? null : exceptionOf(current);
     }
 
     /** Releases all leases before waiting for the first, so that the releases share one store call. */
@@ -95,12 +95,12 @@ final class CallLease {
 
     /** Releases and returns the lease that was held, or returns null if there was none. */
     private @Nullable Lease close() {
-        Lease mine = held;
-        if (mine != null) {
-            mine.close();
+        Lease current = held;
+        if (current != null) {
+            current.close();
             held = null;
         }
-        return mine;
+        return current;
     }
 
     private static LeaseLostException exceptionOf(Lease lost) {

@@ -28,7 +28,7 @@ final class CallRunner {
     private final CallingThreads threads;
     private final Scheduler scheduler;
     private final Executor workers;
-    private final EffectQueue refusedByWorkers = new EffectQueue();
+    private final EffectQueue rejectedCalls = new EffectQueue();
 
     CallRunner(StepLock steps, CallingThreads threads, Scheduler scheduler, Executor workers) {
         this.steps = steps;
@@ -43,32 +43,32 @@ final class CallRunner {
      * or immediately if its turn never came.
      */
     void runHere(OperationCall<?> call) {
-        new Drive(call, false).run(takeFirst(call));
+        new Execution(call, false).run(takeFirst(call));
     }
 
     /** Runs the operation on a worker. The operation fails if no worker is available. */
     void runOnWorker(OperationCall<?> call) {
         try {
             workers.execute(() -> runAll(call, takeFirst(call)));
-        } catch (RuntimeException | Error refused) {
+        } catch (RuntimeException | Error rejected) {
             steps.step((now, after) -> {
-                call.cancellation = refused;
-                return call.begun().cancel(OperationOutcome.FAILED, refused, now.nanos());
+                call.cancellation = rejected;
+                return call.begun().cancel(OperationOutcome.FAILED, rejected, now.nanos());
             });
             // Ending this operation starts the next one, which is rejected too. The queue avoids recursion.
-            refusedByWorkers.add(() -> runHere(call));
-            refusedByWorkers.run();
+            rejectedCalls.add(() -> runHere(call));
+            rejectedCalls.run();
         }
     }
 
-    private void goOnElsewhere(OperationCall<?> call, Supplier<@Nullable Step> step) {
+    private void continueOnWorker(OperationCall<?> call, Supplier<@Nullable Step> step) {
         try {
             workers.execute(() -> runAll(call, step.get()));
-        } catch (RuntimeException | Error refused) {
+        } catch (RuntimeException | Error rejected) {
             log.warn(
                     "The workers of {} rejected a task, so an operation continues on the current thread",
-                    lifecycle.turns.book.rules.executor(),
-                    refused);
+                    lifecycle.turns.registry.rules.executor(),
+                    rejected);
             runAll(call, step.get());
         }
     }
@@ -82,10 +82,10 @@ final class CallRunner {
         OperationCall<?> next = call;
         Step step = first;
         while (next != null && step != null) {
-            Drive drive = new Drive(next, true);
-            drive.run(step);
+            Execution execution = new Execution(next, true);
+            execution.run(step);
             InterruptibleThread.forgetInterrupts();
-            next = drive.next;
+            next = execution.next;
             step = next == null ? null : takeFirst(next);
         }
     }
@@ -100,7 +100,7 @@ final class CallRunner {
      * The execution of one operation on one thread. The methods return the next step for this thread, or null if there
      * is none.
      */
-    private final class Drive {
+    private final class Execution {
 
         private final OperationCall<?> call;
         private final boolean isOnWorker;
@@ -108,7 +108,7 @@ final class CallRunner {
         @Nullable
         OperationCall<?> next;
 
-        Drive(OperationCall<?> call, boolean isOnWorker) {
+        Execution(OperationCall<?> call, boolean isOnWorker) {
             this.call = call;
             this.isOnWorker = isOnWorker;
         }
@@ -116,11 +116,11 @@ final class CallRunner {
         void run(@Nullable Step first) {
             Step step = first;
             while (step != null) {
-                step = take(step);
+                step = execute(step);
             }
         }
 
-        private @Nullable Step take(Step step) {
+        private @Nullable Step execute(Step step) {
             if (step instanceof Step.Attempt attempt) {
                 return attempt(attempt.number());
             }
@@ -128,11 +128,11 @@ final class CallRunner {
                 return pause(pause);
             }
             if (step instanceof Step.Undo undo) {
-                return undo((OperationCall<?>) undo.undoes(), undo.context());
+                return undo((OperationCall<?>) undo.target(), undo.context());
             }
             if (step instanceof Step.AwaitNested) {
                 awaitNested(call);
-                return report((now, after) -> lifecycle.nestedLeft(call, now, after));
+                return report((now, after) -> lifecycle.nestedExited(call, now, after));
             }
             return step instanceof Step.Done ? done() : null;
         }
@@ -145,22 +145,22 @@ final class CallRunner {
             Object result = code.runBody();
             return call.operation.isAsync() && result != null
                     ? follow(number, (CompletionStage<?>) result)
-                    : bodyLeft(number, code.reached, result, code.thrown);
+                    : onBodyExit(number, code.hasStarted, result, code.thrown);
         }
 
         private void joinTransaction() {
             try {
-                threads.joinTransaction(call, committed -> new Drive(call, false).transactionEnded(committed));
+                threads.joinTransaction(call, committed -> new Execution(call, false).transactionEnded(committed));
             } catch (RuntimeException | Error failed) {
                 log.error("{} could not join the transaction of its caller", call, failed);
             }
         }
 
         private void transactionEnded(boolean committed) {
-            Step following = report((now, after) -> lifecycle.transactionEnded(call, committed, now, after));
-            boolean isBlocked = following instanceof Step.Undo
+            Step nextStep = report((now, after) -> lifecycle.transactionEnded(call, committed, now, after));
+            boolean isBlocked = nextStep instanceof Step.Undo
                     && !call.surrounding.transactions().hasRoom();
-            run(isBlocked ? elsewhere(following) : unlessCallerIsFree(following));
+            run(isBlocked ? offload(nextStep) : offloadIfCallerReleased(nextStep));
         }
 
         /**
@@ -172,13 +172,13 @@ final class CallRunner {
             AtomicBoolean isSecond = new AtomicBoolean();
             try {
                 stage.whenComplete((value, failure) -> {
-                    Result mine = new Result(value, failure);
-                    if (end.compareAndSet(null, mine) && isSecond.getAndSet(true)) {
-                        new Drive(call, false).completedLater(attempt, mine);
+                    Result result = new Result(value, failure);
+                    if (end.compareAndSet(null, result) && isSecond.getAndSet(true)) {
+                        new Execution(call, false).completedLater(attempt, result);
                     }
                 });
-            } catch (RuntimeException | Error unfit) {
-                return bodyLeft(attempt, true, null, unfit);
+            } catch (RuntimeException | Error callbackFailure) {
+                return onBodyExit(attempt, true, null, callbackFailure);
             }
             return isSecond.getAndSet(true) ? completed(attempt, Objects.requireNonNull(end.get())) : null;
         }
@@ -186,9 +186,9 @@ final class CallRunner {
         /** Called on the thread that completed the stage, which must not be blocked by an interceptor. */
         private void completedLater(int attempt, Result end) {
             if (call.interceptor == null) {
-                Object unused = elsewhere(completed(attempt, end));
+                Object unused = offload(completed(attempt, end));
             } else {
-                goOnElsewhere(call, () -> completed(attempt, end));
+                continueOnWorker(call, () -> completed(attempt, end));
             }
         }
 
@@ -200,55 +200,55 @@ final class CallRunner {
             if (failure != null && loss != null && failure != loss) {
                 failure.addSuppressed(loss);
             }
-            return bodyLeft(attempt, true, end.value(), failure == null ? loss : failure);
+            return onBodyExit(attempt, true, end.value(), failure == null ? loss : failure);
         }
 
-        private @Nullable Step bodyLeft(
+        private @Nullable Step onBodyExit(
                 int attempt, boolean reached, @Nullable Object value, @Nullable Throwable thrown) {
             OperationInterceptor interceptor = call.interceptor;
-            Result left = new Result(value, thrown);
-            Result end = interceptor == null ? left : interceptor.afterBody(left);
-            return unlessCallerIsFree(report((now, after) ->
-                    lifecycle.bodyLeft(call, attempt, reached, end.value(), end.failure(), now, after)));
+            Result bodyResult = new Result(value, thrown);
+            Result end = interceptor == null ? bodyResult : interceptor.afterBody(bodyResult);
+            return offloadIfCallerReleased(report((now, after) ->
+                    lifecycle.bodyExited(call, attempt, reached, end.value(), end.failure(), now, after)));
         }
 
         /**
          * Once the caller has been notified of a cancellation, its thread is released and the remaining steps run on a
          * worker.
          */
-        private @Nullable Step unlessCallerIsFree(@Nullable Step following) {
-            boolean isCallerFree = !isOnWorker && call.outer == null && call.cancellation != null;
-            return isCallerFree ? elsewhere(following) : following;
+        private @Nullable Step offloadIfCallerReleased(@Nullable Step nextStep) {
+            boolean isCallerReleased = !isOnWorker && call.outer == null && call.cancellation != null;
+            return isCallerReleased ? offload(nextStep) : nextStep;
         }
 
-        private @Nullable Step elsewhere(@Nullable Step following) {
-            if (following != null && !(following instanceof Step.Nothing)) {
-                goOnElsewhere(call, () -> following);
+        private @Nullable Step offload(@Nullable Step nextStep) {
+            if (nextStep != null && !(nextStep instanceof Step.Nothing)) {
+                continueOnWorker(call, () -> nextStep);
             }
             return null;
         }
 
         /** An external interrupt is preserved for the code that runs after the pause. */
         private @Nullable Step pause(Step.Pause pause) {
-            AtomicBoolean isOver = new AtomicBoolean();
+            AtomicBoolean hasElapsed = new AtomicBoolean();
             Scheduler.Scheduled end = scheduler.at(
                     pause.until(),
                     () -> steps.locked(() -> {
-                        isOver.set(true);
-                        steps.moved();
-                        return isOver;
+                        hasElapsed.set(true);
+                        steps.progress();
+                        return hasElapsed;
                     }));
             steps.awaitUninterruptibly(
-                    () -> isOver.get() || pause.endsEarly() && call.cancellation != null || call.report != null);
+                    () -> hasElapsed.get() || pause.endsEarly() && call.cancellation != null || call.report != null);
             end.cancel();
-            return report((now, after) -> lifecycle.pauseOver(call, now, after));
+            return report((now, after) -> lifecycle.pauseElapsed(call, now, after));
         }
 
-        private @Nullable Step undo(OperationCall<?> undoes, RollbackContext context) {
+        private @Nullable Step undo(OperationCall<?> target, RollbackContext context) {
             UserCode code = new UserCode(threads, call);
-            Rollback rollback = undoes.operation.rollback();
+            Rollback rollback = target.operation.rollback();
             if (rollback != null) {
-                code.runRollback(undoes, rollback, context);
+                code.runRollback(target, rollback, context);
                 if (code.thrown != null) {
                     steps.step((now, after) -> {
                         lifecycle.cancelNested(call, now, after);
@@ -257,7 +257,7 @@ final class CallRunner {
                 }
                 awaitNested(call);
             }
-            return report((now, after) -> lifecycle.undone(call, undoes, code.thrown, code.reached, now, after));
+            return report((now, after) -> lifecycle.undone(call, target, code.thrown, code.hasStarted, now, after));
         }
 
         /**
@@ -266,26 +266,26 @@ final class CallRunner {
          */
         private @Nullable Step report(StepLock.Action<Step> event) {
             boolean hasLeases = call.hasLeases();
-            boolean endsAtOnce = !hasLeases && call.interceptor == null;
+            boolean endsImmediately = !hasLeases && call.interceptor == null;
             AfterStep after = new AfterStep(steps.targets, false);
-            Step following = steps.step(
+            Step nextStep = steps.step(
                     (now, out) -> {
                         Step next = event.run(now, out);
-                        if (next instanceof Step.Done && endsAtOnce) {
+                        if (next instanceof Step.Done && endsImmediately) {
                             lifecycle.end(call, now, out);
                         }
                         return next;
                     },
                     after);
-            if (following instanceof Step.Done && endsAtOnce) {
-                return over(after);
+            if (nextStep instanceof Step.Done && endsImmediately) {
+                return finish(after);
             }
             after.run();
-            if (hasLeases && following instanceof Step.Nothing && steps.locked(() -> call.report != null)) {
+            if (hasLeases && nextStep instanceof Step.Nothing && steps.locked(() -> call.report != null)) {
                 // The executor was closed. The lease is released when the body ends, not before.
-                giveBackLeases();
+                releaseLeases();
             }
-            return following;
+            return nextStep;
         }
 
         private @Nullable Step done() {
@@ -293,7 +293,7 @@ final class CallRunner {
             if (interceptor != null) {
                 interceptor.ended();
             }
-            giveBackLeases();
+            releaseLeases();
             AfterStep after = new AfterStep(steps.targets, false);
             steps.step(
                     (now, out) -> {
@@ -301,10 +301,10 @@ final class CallRunner {
                         return call;
                     },
                     after);
-            return over(after);
+            return finish(after);
         }
 
-        private @Nullable Step over(AfterStep after) {
+        private @Nullable Step finish(AfterStep after) {
             threads.forgetTransaction(call);
             if (isOnWorker) {
                 next = after.runAndTakeOne();
@@ -314,7 +314,7 @@ final class CallRunner {
             return null;
         }
 
-        private void giveBackLeases() {
+        private void releaseLeases() {
             CallLease.closeAndWait(steps.locked(call::takeLeases));
         }
     }

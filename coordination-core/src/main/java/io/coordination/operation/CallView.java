@@ -45,9 +45,9 @@ record CallView(OperationCall<?> call) implements InterceptedCall {
     @Override
     public OperationInterceptor interceptIfAbsent(OperationInterceptor interceptor) {
         return call.owner.locked(() -> {
-            OperationInterceptor present = Objects.requireNonNullElse(call.interceptor, interceptor);
-            call.interceptor = present;
-            return present;
+            OperationInterceptor effective = Objects.requireNonNullElse(call.interceptor, interceptor);
+            call.interceptor = effective;
+            return effective;
         });
     }
 
@@ -58,12 +58,12 @@ record CallView(OperationCall<?> call) implements InterceptedCall {
 
     @Override
     public boolean isUndoing() {
-        return call.undoing != null;
+        return call.runningRollback != null;
     }
 
     @Override
     public boolean isInTransaction() {
-        return call.owner.locked(() -> call.forgetTransaction != null);
+        return call.owner.locked(() -> call.unregisterTransaction != null);
     }
 
     @Override

@@ -13,46 +13,46 @@ import org.jspecify.annotations.Nullable;
  */
 final class Caller {
 
-    int open;
+    int openOperations;
 
     /** The operation that the thread most recently waited for or waited within. */
     @Nullable
     Turn awaits;
 
-    private final Set<Turn> inside = new HashSet<>();
+    private final Set<Turn> running = new HashSet<>();
 
     /** For each key, the number of operations whose body has returned and that still hold the key. */
     private final Map<String, Integer> keys = new HashMap<>();
 
-    void enters(Turn turn) {
-        open++;
-        inside.add(turn);
+    void enter(Turn turn) {
+        openOperations++;
+        running.add(turn);
     }
 
     /** Records that the body has returned and the operation is waiting for its transaction to complete. */
     void awaits(Turn turn) {
         String key = turn.operation.key();
-        if (inside.remove(turn) && key != null) {
+        if (running.remove(turn) && key != null) {
             keys.merge(key, 1, Integer::sum);
         }
     }
 
     /** Records that the operation or its transaction has ended. */
-    void leaves(Turn turn) {
+    void leave(Turn turn) {
         String key = turn.operation.key();
-        open--;
-        if (!inside.remove(turn) && key != null) {
-            keys.computeIfPresent(key, (same, count) -> count == 1 ? null : count - 1);
+        openOperations--;
+        if (!running.remove(turn) && key != null) {
+            keys.computeIfPresent(key, (sameKey, count) -> count == 1 ? null : count - 1);
         }
     }
 
-    boolean has(String key) {
+    boolean holdsKey(String key) {
         return keys.containsKey(key);
     }
 
     /** Whether the body of an operation with the given key is running outside the thread's current turn. */
-    boolean isAtWork(String key, @Nullable Turn within) {
-        return inside.stream()
+    boolean isRunning(String key, @Nullable Turn within) {
+        return running.stream()
                 .anyMatch(turn -> key.equals(turn.operation.key()) && (within == null || turn.root != within.root));
     }
 }

@@ -23,32 +23,32 @@ final class CallingThreads {
 
     @Nullable
     OperationCall<?> enter(@Nullable OperationCall<?> call) {
-        OperationCall<?> before = current.get();
+        OperationCall<?> previous = current.get();
         current.set(call);
-        return before;
+        return previous;
     }
 
     /** Enlists an operation whose body is about to run in the calling thread's transaction, if there is one. */
-    void joinTransaction(OperationCall<?> call, Consumer<Boolean> ended) {
-        Runnable forget = call.surrounding.transactions().join(committed -> {
+    void joinTransaction(OperationCall<?> call, Consumer<Boolean> onCompletion) {
+        Runnable unregister = call.surrounding.transactions().join(committed -> {
             Object unused = leaveTransaction(call);
-            ended.accept(committed);
+            onCompletion.accept(committed);
         });
-        if (forget == null) {
+        if (unregister == null) {
             return;
         }
-        Caller known = callers.get();
-        Caller caller = known == null ? new Caller() : known;
+        Caller existing = callers.get();
+        Caller caller = existing == null ? new Caller() : existing;
         callers.set(caller);
         steps.locked(() -> {
-            call.forgetTransaction = forget;
+            call.unregisterTransaction = unregister;
             call.caller = caller;
             call.begun().joinTransaction(call.lease != null);
-            caller.enters(call);
+            caller.enter(call);
             String key = call.operation.key();
             if (call.key == null && key != null && call.operation.isAsync()) {
                 // An asynchronous operation may still be running after the transaction has released the key
-                steps.lifecycle.turns.book.queue.want(key, call.root);
+                steps.lifecycle.turns.registry.queue.addWaiter(key, call.root);
             }
             return caller;
         });
@@ -56,27 +56,27 @@ final class CallingThreads {
 
     /** Unregisters a finished operation, which no longer needs to be notified when its transaction completes. */
     void forgetTransaction(OperationCall<?> call) {
-        Runnable forget = call.forgetTransaction == null ? null : leaveTransaction(call);
-        if (forget != null) {
-            forget.run();
+        Runnable unregister = call.unregisterTransaction == null ? null : leaveTransaction(call);
+        if (unregister != null) {
+            unregister.run();
         }
     }
 
     private @Nullable Runnable leaveTransaction(OperationCall<?> call) {
-        Runnable forget = steps.locked(() -> {
-            Runnable taken = call.forgetTransaction;
+        Runnable unregister = steps.locked(() -> {
+            Runnable registered = call.unregisterTransaction;
             if (call.caller != null) {
-                call.caller.leaves(call);
+                call.caller.leave(call);
             }
-            call.forgetTransaction = null;
+            call.unregisterTransaction = null;
             call.caller = null;
-            return taken;
+            return registered;
         });
-        Caller mine = callers.get();
-        if (mine != null && steps.locked(() -> mine.open == 0)) {
+        Caller threadCaller = callers.get();
+        if (threadCaller != null && steps.locked(() -> threadCaller.openOperations == 0)) {
             callers.remove();
         }
-        return forget;
+        return unregister;
     }
 
     /**
@@ -108,7 +108,7 @@ final class CallingThreads {
             if (target.caller == caller && target.begun().awaitsTransaction()) {
                 throw new OperationDeadlockException(List.of(target.id, target.id));
             }
-            Turn holder = target.key == null ? null : steps.lifecycle.turns.book.queue.holder(target.key);
+            Turn holder = target.key == null ? null : steps.lifecycle.turns.registry.queue.holder(target.key);
             return holder != null && holder.caller == caller ? (OperationCall<?>) holder : null;
         });
     }
@@ -125,7 +125,7 @@ final class CallingThreads {
         }
         Turn within = current.get();
         // Operations with the same key never overlap, and the body of an asynchronous one may still be running
-        steps.awaitUninterruptibly(() -> !caller.isAtWork(key, within));
-        return steps.locked(() -> caller.has(key)) ? null : key;
+        steps.awaitUninterruptibly(() -> !caller.isRunning(key, within));
+        return steps.locked(() -> caller.holdsKey(key)) ? null : key;
     }
 }

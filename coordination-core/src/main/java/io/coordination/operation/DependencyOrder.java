@@ -11,7 +11,7 @@ import java.util.PriorityQueue;
 /** Orders operations that are submitted together according to their dependencies. */
 final class DependencyOrder {
 
-    private static final int LONGEST_PATH = 12;
+    private static final int MAX_DISPLAYED_PATH = 12;
 
     /** @param id the id, or an empty string if the operation has none */
     record Node(String id, List<Dependency> dependencies) {}
@@ -32,7 +32,7 @@ final class DependencyOrder {
         List<String> cycle = findCycle(nodes);
         if (!cycle.isEmpty()) {
             throw new IllegalArgumentException(
-                    "The members of the group have a circular dependency: " + inWords(cycle) + ".");
+                    "The members of the group have a circular dependency: " + formatPath(cycle) + ".");
         }
         List<Operation<?>> ordered = new ArrayList<>(members.size());
         sort(nodes).forEach(index -> ordered.add(members.get(index)));
@@ -41,27 +41,27 @@ final class DependencyOrder {
 
     /** Returns a cycle with its first id repeated at the end, or an empty list if there is none. */
     static List<String> findCycle(List<Node> nodes) {
-        Map<String, Node> left = new LinkedHashMap<>();
-        nodes.forEach(node -> left.put(node.id(), node));
-        sort(nodes).forEach(index -> left.remove(nodes.get(index).id()));
-        left.remove("");
-        if (left.isEmpty()) {
+        Map<String, Node> remaining = new LinkedHashMap<>();
+        nodes.forEach(node -> remaining.put(node.id(), node));
+        sort(nodes).forEach(index -> remaining.remove(nodes.get(index).id()));
+        remaining.remove("");
+        if (remaining.isEmpty()) {
             return List.of();
         }
         // Each remaining node depends on another remaining node, so this walk must revisit one
         List<String> path = new ArrayList<>();
-        Map<String, Integer> places = new HashMap<>();
-        String at = left.keySet().iterator().next();
-        while (places.putIfAbsent(at, path.size()) == null) {
-            path.add(at);
-            at = Objects.requireNonNull(left.get(at)).dependencies().stream()
+        Map<String, Integer> positions = new HashMap<>();
+        String current = remaining.keySet().iterator().next();
+        while (positions.putIfAbsent(current, path.size()) == null) {
+            path.add(current);
+            current = Objects.requireNonNull(remaining.get(current)).dependencies().stream()
                     .map(Dependency::id)
-                    .filter(left::containsKey)
+                    .filter(remaining::containsKey)
                     .findFirst()
                     .orElseThrow();
         }
-        path.add(at);
-        return path.subList(Objects.requireNonNull(places.get(at)), path.size());
+        path.add(current);
+        return path.subList(Objects.requireNonNull(positions.get(current)), path.size());
     }
 
     /**
@@ -99,13 +99,13 @@ final class DependencyOrder {
         return ordered;
     }
 
-    static String inWords(List<String> path) {
-        if (path.size() <= LONGEST_PATH) {
+    static String formatPath(List<String> path) {
+        if (path.size() <= MAX_DISPLAYED_PATH) {
             return String.join(" -> ", path);
         }
-        List<String> shown = new ArrayList<>(path.subList(0, LONGEST_PATH / 2));
-        shown.add("… " + (path.size() - LONGEST_PATH) + " more …");
-        shown.addAll(path.subList(path.size() - LONGEST_PATH / 2, path.size()));
+        List<String> shown = new ArrayList<>(path.subList(0, MAX_DISPLAYED_PATH / 2));
+        shown.add("… " + (path.size() - MAX_DISPLAYED_PATH) + " more …");
+        shown.addAll(path.subList(path.size() - MAX_DISPLAYED_PATH / 2, path.size()));
         return String.join(" -> ", shown);
     }
 }

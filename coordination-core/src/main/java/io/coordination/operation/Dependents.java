@@ -6,26 +6,26 @@ import java.util.Deque;
 import java.util.List;
 
 /** Releases or skips the operations that depend on a finished operation. */
-record Dependents(TurnBook book) {
+record Dependents(OperationRegistry book) {
 
     /**
      * Called when the caller has been notified that a running operation failed. Dependents that only require its
      * completion keep waiting.
      */
-    void failed(Turn turn, Ending how) {
+    void failed(Turn turn, Ending ending) {
         turn.failed = true;
         List<Turn.Edge> edges = turn.takeDependents();
         List<Turn.Edge> kept = new ArrayList<>(edges);
         kept.removeIf(Turn.Edge::needsSuccess);
         turn.dependents = kept;
         turn.deadDependents = 0;
-        edges.stream().filter(Turn.Edge::needsSuccess).forEach(edge -> skip(edge, turn, how));
+        edges.stream().filter(Turn.Edge::needsSuccess).forEach(edge -> skip(edge, turn, ending));
     }
 
-    void settle(Turn turn, Ending how) {
+    void settle(Turn turn, Ending ending) {
         for (Turn.Edge edge : turn.takeDependents()) {
-            if (edge.needsSuccess() && !how.isSuccess()) {
-                skip(edge, turn, how);
+            if (edge.needsSuccess() && !ending.isSuccess()) {
+                skip(edge, turn, ending);
             } else {
                 satisfy(edge.waiting());
             }
@@ -33,13 +33,13 @@ record Dependents(TurnBook book) {
     }
 
     void satisfy(Turn turn) {
-        if (turn.state == Turn.State.WAITING && --turn.missing == 0) {
+        if (turn.state == Turn.State.WAITING && --turn.unmetDependencies == 0) {
             book.enqueue(turn);
         }
     }
 
-    private void skip(Turn.Edge edge, Turn cause, Ending how) {
-        skip(new Skipped(edge.waiting(), null, cause.id, how));
+    private void skip(Turn.Edge edge, Turn cause, Ending ending) {
+        skip(new Skipped(edge.waiting(), null, cause.id, ending));
     }
 
     /**
@@ -47,10 +47,10 @@ record Dependents(TurnBook book) {
      * chains may be long.
      */
     void skip(Skipped start) {
-        Deque<Skipped> left = new ArrayDeque<>();
-        left.add(start);
-        while (!left.isEmpty()) {
-            Skipped next = left.poll();
+        Deque<Skipped> pending = new ArrayDeque<>();
+        pending.add(start);
+        while (!pending.isEmpty()) {
+            Skipped next = pending.poll();
             if (next.turn().state != Turn.State.WAITING) {
                 continue;
             }
@@ -59,10 +59,10 @@ record Dependents(TurnBook book) {
                     new Ending(
                             OperationOutcome.SKIPPED,
                             next.exception(),
-                            next.how().at()));
+                            next.ending().at()));
             for (Turn.Edge edge : next.turn().takeDependents()) {
                 if (edge.needsSuccess()) {
-                    left.add(new Skipped(edge.waiting(), next, next.cause(), next.how()));
+                    pending.add(new Skipped(edge.waiting(), next, next.cause(), next.ending()));
                 } else {
                     satisfy(edge.waiting());
                 }

@@ -10,12 +10,12 @@ import org.jspecify.annotations.Nullable;
  */
 interface Effects {
 
-    void begun(Turn turn, Moment now);
+    void started(Turn turn, Moment now);
 
     /** Notifies the caller of the outcome. */
-    void told(Turn turn, Ending how, @Nullable Object result);
+    void notifyCaller(Turn turn, Ending ending, @Nullable Object result);
 
-    void stop(Turn turn, Throwable why);
+    void stop(Turn turn, Throwable reason);
 
     void stopRollback(Turn turn);
 
@@ -32,7 +32,7 @@ interface Effects {
     void stalled(Duration since, Moment now);
 
     /** An operation has waited a long time only for a slot. Called at most once. */
-    void shortOfSlots();
+    void slotShortage();
 
     void wakeAt(long nanos);
 }

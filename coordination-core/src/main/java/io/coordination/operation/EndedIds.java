@@ -14,35 +14,35 @@ final class EndedIds {
     private record Ended(OperationOutcome outcome, long at) {}
 
     private final Map<String, Ended> ended = new LinkedHashMap<>();
-    private final int most;
-    private final long keepNanos;
+    private final int maxSize;
+    private final long retentionNanos;
 
-    EndedIds(int most, long keepNanos) {
-        this.most = most;
-        this.keepNanos = keepNanos;
+    EndedIds(int maxSize, long retentionNanos) {
+        this.maxSize = maxSize;
+        this.retentionNanos = retentionNanos;
     }
 
     void add(String id, OperationOutcome outcome, long now) {
         ended.remove(id);
         ended.put(id, new Ended(outcome, now));
-        forget(now);
+        evict(now);
     }
 
     /** Returns the outcome of an operation, or null if it is unknown or no longer retained. */
     @Nullable
     OperationOutcome outcome(String id, long now) {
         Ended found = ended.get(id);
-        return found == null || now - found.at() > keepNanos ? null : found.outcome();
+        return found == null || now - found.at() > retentionNanos ? null : found.outcome();
     }
 
     int size() {
         return ended.size();
     }
 
-    private void forget(long now) {
+    private void evict(long now) {
         Iterator<Ended> oldest = ended.values().iterator();
         while (oldest.hasNext()) {
-            if (now - oldest.next().at() <= keepNanos && ended.size() <= most) {
+            if (now - oldest.next().at() <= retentionNanos && ended.size() <= maxSize) {
                 return;
             }
             oldest.remove();

@@ -23,9 +23,9 @@ final class ObserverQueue {
     }
 
     /** Adds an event. Must be called under the executor's lock, which preserves the order. */
-    void add(Consumer<OperationObserver> what) {
+    void add(Consumer<OperationObserver> event) {
         if (!observers.isEmpty()) {
-            addTask(() -> observers.forEach(observer -> tell(observer, what)));
+            addTask(() -> observers.forEach(observer -> dispatch(observer, event)));
         }
     }
 
@@ -35,20 +35,20 @@ final class ObserverQueue {
     }
 
     /** Dispatches all queued events. Must be called without holding the executor's lock. */
-    void tell() {
+    void dispatch() {
         if (used) {
             queue.run();
         }
     }
 
-    private static void tell(OperationObserver observer, Consumer<OperationObserver> what) {
+    private static void dispatch(OperationObserver observer, Consumer<OperationObserver> event) {
         try {
-            what.accept(observer);
-        } catch (RuntimeException | Error broken) {
+            event.accept(observer);
+        } catch (RuntimeException | Error failure) {
             log.error(
                     "The operation observer {} failed; operations are not affected. Fix the observer.",
                     observer,
-                    broken);
+                    failure);
         }
     }
 }

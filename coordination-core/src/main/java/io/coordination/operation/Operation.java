@@ -29,7 +29,7 @@ public final class Operation<T extends @Nullable Object> {
     /** The maximum number of dependencies of one operation. */
     public static final int MOST_DEPENDENCIES = 10_000;
 
-    private static final int LONGEST_NAME = 256;
+    private static final int MAX_NAME_LENGTH = 256;
 
     private final String name;
     private final OperationBody<?> body;
@@ -120,8 +120,8 @@ public final class Operation<T extends @Nullable Object> {
     /** Adds the ids of operations that must succeed first. */
     public Operation<T> dependsOn(String... ids) {
         List<Dependency> added = new ArrayList<>(ids.length);
-        for (String each : ids) {
-            added.add(Dependency.onSuccessOf(each));
+        for (String dependencyId : ids) {
+            added.add(Dependency.onSuccessOf(dependencyId));
         }
         return dependsOn(added);
     }
@@ -131,12 +131,12 @@ public final class Operation<T extends @Nullable Object> {
         if (added.isEmpty()) {
             return this;
         }
-        LinkedHashSet<Dependency> all = new LinkedHashSet<>(dependencies);
-        all.addAll(added);
-        if (all.size() > MOST_DEPENDENCIES) {
-            throw new IllegalArgumentException("An operation must have at most " + MOST_DEPENDENCIES + " dependencies, but " + name + " has " + all.size() + ". Let it depend on an intermediate operation that depends on some of them.");
+        LinkedHashSet<Dependency> combined = new LinkedHashSet<>(dependencies);
+        combined.addAll(added);
+        if (combined.size() > MOST_DEPENDENCIES) {
+            throw new IllegalArgumentException("An operation must have at most " + MOST_DEPENDENCIES + " dependencies, but " + name + " has " + combined.size() + ". Let it depend on an intermediate operation that depends on some of them.");
         }
-        return new Operation<>(name, body, isAsync, id, key, List.copyOf(all), rollback, lock, changes, interceptor);
+        return new Operation<>(name, body, isAsync, id, key, List.copyOf(combined), rollback, lock, changes, interceptor);
     }
 
     /** Sets the rollback that runs if the operation fails, is cancelled or times out after it has started. */
@@ -193,9 +193,9 @@ public final class Operation<T extends @Nullable Object> {
     /** Customizes the options, starting from the executor's defaults. */
     public Operation<T> withOptions(UnaryOperator<OperationOptions> change) {
         Objects.requireNonNull(change.apply(OperationOptions.defaults()), "options");
-        UnaryOperator<OperationOptions> before = changes;
-        UnaryOperator<OperationOptions> all = before == null ? change : options -> change.apply(before.apply(options));
-        return new Operation<>(name, body, isAsync, id, key, dependencies, rollback, lock, all, interceptor);
+        UnaryOperator<OperationOptions> previous = changes;
+        UnaryOperator<OperationOptions> combined = previous == null ? change : options -> change.apply(previous.apply(options));
+        return new Operation<>(name, body, isAsync, id, key, dependencies, rollback, lock, combined, interceptor);
     }
 
     /** Adds an interceptor to each call. Not intended for application code. */
@@ -258,13 +258,13 @@ public final class Operation<T extends @Nullable Object> {
     }
 
     /** Validates an id, a name or a key. */
-    static String requireValid(String what, String text) {
-        Objects.requireNonNull(text, () -> what + " must not be null.");
+    static String requireValid(String description, String text) {
+        Objects.requireNonNull(text, () -> description + " must not be null.");
         if (text.isBlank()) {
-            throw new IllegalArgumentException(what + " must not be blank.");
+            throw new IllegalArgumentException(description + " must not be blank.");
         }
-        if (text.length() > LONGEST_NAME) {
-            throw new IllegalArgumentException(what + " must have at most " + LONGEST_NAME + " characters, but \"" + text.substring(0, 32) + "…\" has " + text.length() + ".");
+        if (text.length() > MAX_NAME_LENGTH) {
+            throw new IllegalArgumentException(description + " must have at most " + MAX_NAME_LENGTH + " characters, but \"" + text.substring(0, 32) + "…\" has " + text.length() + ".");
         }
         return text;
     }

@@ -31,7 +31,7 @@ final class OperationCall<T extends @Nullable Object> extends Turn
 
         Moment now();
 
-        boolean cancel(OperationCall<?> call, Throwable why);
+        boolean cancel(OperationCall<?> call, Throwable reason);
 
         /**
          * Waits until an operation has reached the given end, and lends it the calling thread's turn if necessary.
@@ -51,7 +51,7 @@ final class OperationCall<T extends @Nullable Object> extends Turn
         /**
          * Retains the id of a finished operation that has been exposed, because other operations may now depend on it.
          */
-        void remember(Turn over, OperationOutcome outcome);
+        void remember(Turn finished, OperationOutcome outcome);
     }
 
     final Owner owner;
@@ -60,7 +60,7 @@ final class OperationCall<T extends @Nullable Object> extends Turn
     private final long submittedMicros;
 
     /** The outcome, for waiting threads. Callers cannot attach stages to it, so completing it never runs user code. */
-    private final CompletableFuture<T> told = new CompletableFuture<>();
+    private final CompletableFuture<T> outcomeFuture = new CompletableFuture<>();
     /** Created on demand, as is {@code settled}. */
     private volatile @Nullable ResultFuture<T> result;
 
@@ -74,11 +74,11 @@ final class OperationCall<T extends @Nullable Object> extends Turn
 
     /** The operations that the body submitted, or null if there are none. */
     @Nullable
-    UnseenWaits submitted;
+    UntrackedWaitDetector submitted;
 
     /** Stops listening for the completion of the transaction in which the body runs, or null if there is none. */
     @Nullable
-    Runnable forgetTransaction;
+    Runnable unregisterTransaction;
 
     @Nullable
     InterruptibleThread interruptible;
@@ -90,8 +90,8 @@ final class OperationCall<T extends @Nullable Object> extends Turn
     volatile @Nullable Throwable cancellation;
 
     volatile @Nullable OperationInterceptor interceptor;
-    volatile @Nullable RunningBody inside;
-    volatile @Nullable RunningBody undoing;
+    volatile @Nullable RunningBody runningBody;
+    volatile @Nullable RunningBody runningRollback;
     volatile @Nullable String thread;
 
     OperationCall(
@@ -146,17 +146,17 @@ final class OperationCall<T extends @Nullable Object> extends Turn
     @Override
     public CompletableFuture<T> result() {
         ResultFuture<T> future;
-        synchronized (told) {
+        synchronized (outcomeFuture) {
             future = result;
             if (future != null) {
                 return future;
             }
-            future = new ResultFuture<>(this, End.TOLD, told);
+            future = new ResultFuture<>(this, End.TOLD, outcomeFuture);
             result = future;
         }
-        if (told.isDone()) {
+        if (outcomeFuture.isDone()) {
             // The thread that completed the outcome may not have seen this future
-            future.passOn();
+            future.propagateResult();
         }
         return future;
     }
@@ -169,8 +169,8 @@ final class OperationCall<T extends @Nullable Object> extends Turn
                 future = new ResultFuture<>(this, End.SETTLED, new CompletableFuture<>());
                 settled = future;
                 if (report != null) {
-                    future.say(report);
-                    future.passOn();
+                    future.setResult(report);
+                    future.propagateResult();
                 }
             }
             return future;
@@ -180,10 +180,10 @@ final class OperationCall<T extends @Nullable Object> extends Turn
     @Override
     public T await() throws InterruptedException {
         try {
-            if (!told.isDone()) {
+            if (!outcomeFuture.isDone()) {
                 owner.await(this, End.TOLD, Long.MAX_VALUE);
             }
-            return told.get();
+            return outcomeFuture.get();
         } catch (ExecutionException failed) {
             Throwable cause = failed.getCause();
             if (cause instanceof RuntimeException unchecked) {
@@ -213,8 +213,8 @@ final class OperationCall<T extends @Nullable Object> extends Turn
 
     @Override
     public String attemptId() {
-        OperationInterceptor own = interceptor;
-        return own == null || operation.interceptor() == null ? id() : own.attemptId();
+        OperationInterceptor local = interceptor;
+        return local == null || operation.interceptor() == null ? id() : local.attemptId();
     }
 
     @Override
@@ -224,21 +224,21 @@ final class OperationCall<T extends @Nullable Object> extends Turn
 
     @Override
     public @Nullable Throwable cancellation() {
-        OperationCall<?> at = this;
-        while (at != null && at.cancellation == null) {
-            at = at.isForRollback ? null : (OperationCall<?>) at.outer;
+        OperationCall<?> current = this;
+        while (current != null && current.cancellation == null) {
+            current = current.isForRollback ? null : (OperationCall<?>) current.outer;
         }
-        return at == null ? null : at.cancellation;
+        return current == null ? null : current.cancellation;
     }
 
     @Override
     public void onCancel(Runnable action) {
         Objects.requireNonNull(action, "action");
-        boolean isLate = owner.locked(() -> {
+        boolean isAlreadyCancelled = owner.locked(() -> {
             onCancel = cancellation == null ? with(onCancel, action) : onCancel;
             return cancellation != null;
         });
-        if (isLate) {
+        if (isAlreadyCancelled) {
             action.run();
         }
     }
@@ -255,16 +255,16 @@ final class OperationCall<T extends @Nullable Object> extends Turn
 
     @Override
     public Optional<Duration> remaining() {
-        long by = owner.locked(() -> begun().bodyBy);
-        return by == Alarm.NEVER
+        long deadline = owner.locked(() -> begun().bodyDeadline);
+        return deadline == Alarm.NEVER
                 ? Optional.empty()
-                : Optional.of(Duration.ofNanos(Math.max(0, by - owner.now().nanos())));
+                : Optional.of(Duration.ofNanos(Math.max(0, deadline - owner.now().nanos())));
     }
 
     @Override
     public Optional<Lease> lease() {
-        CallLease own = nearestLease();
-        return own == null ? Optional.empty() : Optional.ofNullable(own.held());
+        CallLease local = nearestLease();
+        return local == null ? Optional.empty() : Optional.ofNullable(local.held());
     }
 
     @Override
@@ -279,7 +279,7 @@ final class OperationCall<T extends @Nullable Object> extends Turn
 
     /** Must be called under the executor's lock. */
     boolean hasReached(End end) {
-        return report != null || end == End.TOLD && run != null && run.isTold;
+        return report != null || end == End.TOLD && run != null && run.isCallerNotified;
     }
 
     @Override
@@ -293,11 +293,11 @@ final class OperationCall<T extends @Nullable Object> extends Turn
      */
     @SuppressWarnings({"unchecked", "NullAway"}) // A body may return null
     @Nullable
-    ResultFuture<?> tell(OperationOutcome outcome, @Nullable Object value, @Nullable Throwable failure) {
+    ResultFuture<?> completeResult(OperationOutcome outcome, @Nullable Object value, @Nullable Throwable failure) {
         if (outcome == OperationOutcome.SUCCEEDED) {
-            told.complete((T) value);
+            outcomeFuture.complete((T) value);
         } else {
-            told.completeExceptionally(
+            outcomeFuture.completeExceptionally(
                     failure == null ? new IllegalStateException(id + " ended as " + outcome) : failure);
         }
         return result;
@@ -305,18 +305,18 @@ final class OperationCall<T extends @Nullable Object> extends Turn
 
     /** Like {@link #completeResult}, for the final report. A future that is created later reads the report itself. */
     @Nullable
-    ResultFuture<?> complete(OperationReport over) {
+    ResultFuture<?> complete(OperationReport finished) {
         ResultFuture<OperationReport> future = settled;
         if (future != null) {
-            future.say(over);
+            future.setResult(finished);
         }
         return future;
     }
 
     boolean hasStages() {
-        ResultFuture<T> ofResult = result;
-        ResultFuture<OperationReport> ofEnd = settled;
-        return ofResult != null && ofResult.hasStages() || ofEnd != null && ofEnd.hasStages();
+        ResultFuture<T> resultFuture = result;
+        ResultFuture<OperationReport> settledFuture = settled;
+        return resultFuture != null && resultFuture.hasStages() || settledFuture != null && settledFuture.hasStages();
     }
 
     /**
@@ -324,8 +324,8 @@ final class OperationCall<T extends @Nullable Object> extends Turn
      * executor's lock.
      */
     boolean isExiting() {
-        RunningBody rollback = undoing;
-        RunningBody code = rollback == null ? inside : rollback;
+        RunningBody rollback = runningRollback;
+        RunningBody code = rollback == null ? runningBody : rollback;
         return code != null && (thread != null || awaitsTransaction) && code.isExiting();
     }
 
@@ -345,28 +345,28 @@ final class OperationCall<T extends @Nullable Object> extends Turn
      * transferred to the outer operation. Must be called under the executor's lock.
      */
     List<CallLease> takeLeases() {
-        List<CallLease> own = keptLeases;
+        List<CallLease> local = keptLeases;
         keptLeases = List.of();
-        OperationCall<?> keeper = begun().outcome() == OperationOutcome.SUCCEEDED ? (OperationCall<?>) outer : null;
-        if (keeper != null) {
-            own.forEach(keeper::keep);
-            own = List.of();
+        OperationCall<?> parent = begun().outcome() == OperationOutcome.SUCCEEDED ? (OperationCall<?>) outer : null;
+        if (parent != null) {
+            local.forEach(parent::keep);
+            local = List.of();
         }
-        if (keeper != null && lease != null && operation.rollback() != null) {
-            keeper.keep(lease);
-            return own;
+        if (parent != null && lease != null && operation.rollback() != null) {
+            parent.keep(lease);
+            return local;
         }
-        return lease == null ? own : with(own, lease);
+        return lease == null ? local : with(local, lease);
     }
 
     /** Returns the lease of this operation or of the nearest enclosing one, or null if there is none. */
     @Nullable
     CallLease nearestLease() {
-        OperationCall<?> at = this;
-        while (at != null && at.lease == null) {
-            at = (OperationCall<?>) at.outer;
+        OperationCall<?> current = this;
+        while (current != null && current.lease == null) {
+            current = (OperationCall<?>) current.outer;
         }
-        return at == null ? null : at.lease;
+        return current == null ? null : current.lease;
     }
 
     private void keep(CallLease kept) {

@@ -203,15 +203,15 @@ public final class OperationExecutorBuilder {
                 rememberFor.toNanos());
     }
 
-    private static int requirePositive(String what, int value) {
+    private static int requirePositive(String description, int value) {
         if (value <= 0) {
-            throw new IllegalArgumentException(what + " must be positive, but was " + value + ".");
+            throw new IllegalArgumentException(description + " must be positive, but was " + value + ".");
         }
         return value;
     }
 
-    private static Duration requirePositive(String what, Duration value) {
-        OperationOptions.requirePositive(what, Objects.requireNonNull(value, what));
+    private static Duration requirePositive(String description, Duration value) {
+        OperationOptions.requirePositive(description, Objects.requireNonNull(value, description));
         return value;
     }
 }

@@ -27,7 +27,7 @@ public interface OperationInterceptor {
         boolean hasRollback();
 
         /** {@return the options with which a lock of the operation is acquired} */
-        LockOptions lockOptions(LockOptions given);
+        LockOptions lockOptions(LockOptions options);
     }
 
     /**

@@ -12,7 +12,7 @@ import java.util.List;
 public interface OperationObserver {
 
     /** Called when an operation was rejected. It has no handle, and no further events are reported for it. */
-    default void rejected(String name, OperationRejectedException refusal) {}
+    default void rejected(String name, OperationRejectedException rejection) {}
 
     /**
      * Called when an operation's turn has come, or it has started within the turn of another operation.
@@ -32,7 +32,7 @@ public interface OperationObserver {
      * Called, in addition to {@link #abandoned}, when a rollback has not returned in time after being signaled to stop.
      * {@link #rolledBack} follows when it returns.
      */
-    default void rollbackAbandoned(RollbackReport soFar) {}
+    default void rollbackAbandoned(RollbackReport interimReport) {}
 
     /** Called when a rollback has finished. */
     default void rolledBack(RollbackReport report) {}

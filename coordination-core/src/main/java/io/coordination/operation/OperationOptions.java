@@ -43,8 +43,8 @@ public record OperationOptions(
     /** The maximum duration that any option accepts. */
     public static final Duration LONGEST = Duration.ofDays(365);
 
-    private static final int MOST_ATTEMPTS = 1_000;
-    private static final int MOST_DOUBLINGS = 20;
+    private static final int MAX_ATTEMPTS = 1_000;
+    private static final int MAX_DOUBLINGS = 20;
 
     private static final OperationOptions DEFAULTS = new OperationOptions(
             Priority.MEDIUM,
@@ -145,31 +145,31 @@ public record OperationOptions(
 
     /** Returns the delay after the given number of failed attempts. */
     long backoffNanos(int attempts) {
-        int doublings = Math.min(attempts - 1, MOST_DOUBLINGS);
-        long first = retryBackoff.toNanos();
-        long longest = LONGEST.toNanos();
-        return first > longest >> doublings ? longest : first << doublings;
+        int doublings = Math.min(attempts - 1, MAX_DOUBLINGS);
+        long initialNanos = retryBackoff.toNanos();
+        long maxNanos = LONGEST.toNanos();
+        return initialNanos > maxNanos >> doublings ? maxNanos : initialNanos << doublings;
     }
 
-    static void requirePositive(String what, @Nullable Duration value) {
+    static void requirePositive(String option, @Nullable Duration value) {
         if (value != null && (value.isNegative() || value.isZero() || value.compareTo(LONGEST) > 0)) {
             throw new IllegalArgumentException(
-                    what + " must be positive and at most " + LONGEST.toDays() + " days, but was " + value + ".");
+                    option + " must be positive and at most " + LONGEST.toDays() + " days, but was " + value + ".");
         }
     }
 
-    static void requireNotNegative(String what, Duration value) {
-        Objects.requireNonNull(value, what);
+    static void requireNotNegative(String option, Duration value) {
+        Objects.requireNonNull(value, option);
         if (value.isNegative() || value.compareTo(LONGEST) > 0) {
             throw new IllegalArgumentException(
-                    what + " must not be negative or longer than " + LONGEST.toDays() + " days, but was " + value + ".");
+                    option + " must not be negative or longer than " + LONGEST.toDays() + " days, but was " + value + ".");
         }
     }
 
-    private static void requireBetween(String what, int value, int least) {
-        if (value < least || value > MOST_ATTEMPTS) {
+    private static void requireBetween(String option, int value, int min) {
+        if (value < min || value > MAX_ATTEMPTS) {
             throw new IllegalArgumentException(
-                    what + " must be between " + least + " and " + MOST_ATTEMPTS + ", but was " + value + ".");
+                    option + " must be between " + min + " and " + MAX_ATTEMPTS + ", but was " + value + ".");
         }
     }
 

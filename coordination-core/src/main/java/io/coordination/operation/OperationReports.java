@@ -14,26 +14,26 @@ final class OperationReports {
 
     private OperationReports() {}
 
-    static OperationReport of(Turn turn, Ending how, Moment now) {
-        Run run = turn.run;
+    static OperationReport of(Turn turn, Ending ending, Moment now) {
+        OperationRun run = turn.run;
         BodyOutcome body = run == null ? BodyOutcome.NOT_STARTED : run.body;
         return new OperationReport(
                 turn.id,
                 turn.operation.name(),
                 turn.options.priority(),
-                how.outcome(),
+                ending.outcome(),
                 body,
                 run == null || body == BodyOutcome.NOT_STARTED ? 0 : run.attempt,
                 waited(turn, now),
                 run == null ? Duration.ZERO : run.ran(),
-                how.failure(),
-                run == null ? List.of() : run.undoing.reports,
+                ending.failure(),
+                run == null ? List.of() : run.rollbackStack.reports,
                 turn.outer == null ? null : turn.outer.id,
                 instant(now.micros()));
     }
 
     static OperationStatus status(Turn turn, long submittedMicros, @Nullable String thread, Moment now) {
-        Run run = turn.run;
+        OperationRun run = turn.run;
         return new OperationStatus(
                 turn.id,
                 turn.operation.name(),
@@ -61,16 +61,16 @@ final class OperationReports {
 
     private static List<String> waitsFor(Turn turn) {
         return turn.prerequisites.stream()
-                .filter(before -> before.state != Turn.State.OVER)
+                .filter(prerequisite -> prerequisite.state != Turn.State.OVER)
                 .limit(OperationStatus.MOST_SHOWN)
-                .map(before -> before.id)
+                .map(prerequisite -> prerequisite.id)
                 .toList();
     }
 
     static OperationCounts counts(Turns turns, List<Turn> running) {
         Map<Priority, Integer> queued = new EnumMap<>(Priority.class);
         for (Priority priority : Priority.values()) {
-            queued.put(priority, turns.book.queue.size(priority));
+            queued.put(priority, turns.registry.queue.size(priority));
         }
         List<Turn> abandoned = running.stream()
                 .filter(turn -> state(turn) == OperationState.ABANDONED)
@@ -80,12 +80,12 @@ final class OperationReports {
                 .count();
         return new OperationCounts(
                 queued,
-                turns.book.waiting,
+                turns.registry.waiting,
                 (int) withOwnTurn,
                 abandoned.size(),
-                turns.areHeldUpBy(abandoned),
-                Math.max(0, turns.book.rules.capacity() - turns.book.unbegunCount()),
-                turns.book.ended.size());
+                turns.isQueueBlockedBy(abandoned),
+                Math.max(0, turns.registry.rules.capacity() - turns.registry.unstartedCount()),
+                turns.registry.ended.size());
     }
 
     /** Returns the time from submission to the start of the turn, or until now if the turn has not started. */

@@ -32,8 +32,8 @@ public final class OperationTimeoutException extends CoordinationException {
         return new OperationTimeoutException(id, message, waited, Phase.QUEUED);
     }
 
-    static OperationTimeoutException running(String name, String id, Duration ran, boolean isUndone) {
-        String message = "The operation " + name + " (" + id + ") did not finish within " + ran.toMillis() + " ms. It was asked to stop" + (isUndone ? "; its rollback runs after it has returned" : " and has no rollback, so its changes remain") + ". Increase its timeout, or make it respond to interrupts.";
+    static OperationTimeoutException running(String name, String id, Duration ran, boolean hasRollback) {
+        String message = "The operation " + name + " (" + id + ") did not finish within " + ran.toMillis() + " ms. It was asked to stop" + (hasRollback ? "; its rollback runs after it has returned" : " and has no rollback, so its changes remain") + ". Increase its timeout, or make it respond to interrupts.";
         return new OperationTimeoutException(id, message, ran, Phase.RUNNING);
     }
 

@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
  * The future of an operation. Only the executor completes it, and cancelling it cancels the operation. A thread that
  * waits for it from within another operation lends that operation's turn.
  *
- * <p>It consists of two futures. Threads wait on {@link #said}, which has no dependent stages from callers and can
+ * <p>It consists of two futures. Threads wait on {@link #delegate}, which has no dependent stages from callers and can
  * therefore be completed immediately on any thread. Callers attach their stages to this future, and those stages run
- * when the executor {@link #passOn propagates the result}.
+ * when the executor {@link #propagateResult propagates the result}.
  */
 final class ResultFuture<T extends @Nullable Object> extends CompletableFuture<T> {
 
@@ -37,47 +37,47 @@ final class ResultFuture<T extends @Nullable Object> extends CompletableFuture<T
 
     private final Source call;
     private final End end;
-    private final CompletableFuture<T> said;
+    private final CompletableFuture<T> delegate;
 
-    ResultFuture(Source call, End end, CompletableFuture<T> said) {
+    ResultFuture(Source call, End end, CompletableFuture<T> delegate) {
         this.call = call;
         this.end = end;
-        this.said = said;
+        this.delegate = delegate;
     }
 
-    void say(T value) {
-        said.complete(value);
+    void setResult(T value) {
+        delegate.complete(value);
     }
 
-    /** Whether {@link #passOn} would run caller code. */
+    /** Whether {@link #propagateResult} would run caller code. */
     boolean hasStages() {
         return getNumberOfDependents() > 0;
     }
 
     /** Runs the dependent stages on the calling thread once the result is available. Further calls have no effect. */
-    void passOn() {
-        CompletableFuture<Boolean> unused = said.handle(
+    void propagateResult() {
+        CompletableFuture<Boolean> unused = delegate.handle(
                 (value, failure) -> failure == null ? super.complete(value) : super.completeExceptionally(failure));
     }
 
     @Override
     public boolean isDone() {
-        return said.isDone();
+        return delegate.isDone();
     }
 
     @Override
     public boolean isCompletedExceptionally() {
-        return said.isCompletedExceptionally();
+        return delegate.isCompletedExceptionally();
     }
 
     @Override
     public boolean isCancelled() {
-        return said.isCancelled();
+        return delegate.isCancelled();
     }
 
     @Override
     public T getNow(T valueIfAbsent) {
-        return said.getNow(valueIfAbsent);
+        return delegate.getNow(valueIfAbsent);
     }
 
     /**
@@ -88,14 +88,14 @@ final class ResultFuture<T extends @Nullable Object> extends CompletableFuture<T
         if (!isDone() || isCompletedExceptionally()) {
             throw new IllegalStateException("The operation " + call + " has not completed with a result.");
         }
-        return said.join();
+        return delegate.join();
     }
 
     public Throwable exceptionNow() {
         if (!isCompletedExceptionally()) {
             throw new IllegalStateException("The operation " + call + " has not completed with an exception.");
         }
-        return said.handle((value, failure) -> failure).join();
+        return delegate.handle((value, failure) -> failure).join();
     }
 
     @Override
@@ -103,7 +103,7 @@ final class ResultFuture<T extends @Nullable Object> extends CompletableFuture<T
         if (!isDone()) {
             call.await(end, Long.MAX_VALUE);
         }
-        return said.get();
+        return delegate.get();
     }
 
     @Override
@@ -111,15 +111,15 @@ final class ResultFuture<T extends @Nullable Object> extends CompletableFuture<T
         if (!isDone() && !call.await(end, unit.toNanos(timeout))) {
             throw new TimeoutException("The operation " + call.id() + " did not finish in time.");
         }
-        return said.get(timeout, unit);
+        return delegate.get(timeout, unit);
     }
 
     @Override
     public T join() {
         boolean isInterrupted = false;
-        for (boolean waits = !isDone(); waits; ) {
+        for (boolean waiting = !isDone(); waiting; ) {
             try {
-                waits = !call.await(end, Long.MAX_VALUE);
+                waiting = !call.await(end, Long.MAX_VALUE);
             } catch (InterruptedException e) {
                 isInterrupted = true;
             }
@@ -127,7 +127,7 @@ final class ResultFuture<T extends @Nullable Object> extends CompletableFuture<T
         if (isInterrupted) {
             InterruptibleThread.interruptAgain();
         }
-        return said.join();
+        return delegate.join();
     }
 
     @Override
@@ -137,17 +137,17 @@ final class ResultFuture<T extends @Nullable Object> extends CompletableFuture<T
 
     @Override
     public boolean complete(T value) {
-        throw onlyTheExecutor();
+        throw completionNotAllowed();
     }
 
     @Override
     public boolean completeExceptionally(Throwable failure) {
-        throw onlyTheExecutor();
+        throw completionNotAllowed();
     }
 
     @Override
     public CompletableFuture<T> completeAsync(Supplier<? extends T> supplier, Executor executor) {
-        throw onlyTheExecutor();
+        throw completionNotAllowed();
     }
 
     /** Returns a copy to which the timeout applies. This future and the operation are not affected. */
@@ -164,15 +164,15 @@ final class ResultFuture<T extends @Nullable Object> extends CompletableFuture<T
 
     @Override
     public void obtrudeValue(T value) {
-        throw onlyTheExecutor();
+        throw completionNotAllowed();
     }
 
     @Override
     public void obtrudeException(Throwable failure) {
-        throw onlyTheExecutor();
+        throw completionNotAllowed();
     }
 
-    private static UnsupportedOperationException onlyTheExecutor() {
+    private static UnsupportedOperationException completionNotAllowed() {
         return new UnsupportedOperationException(
                 "Only the executor can complete the future of an operation." + " Cancel it, or complete a copy() instead.");
     }

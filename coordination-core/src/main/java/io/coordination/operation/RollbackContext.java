@@ -40,8 +40,8 @@ public record RollbackContext(
         this(id, name, reason, body, cause, result, attempt, lease, id);
     }
 
-    RollbackContext under(Lease held) {
-        return new RollbackContext(id, name, reason, body, cause, result, attempt, held, attemptId);
+    RollbackContext withLease(Lease heldLease) {
+        return new RollbackContext(id, name, reason, body, cause, result, attempt, heldLease, attemptId);
     }
 
     /** The reason for a rollback. */

@@ -7,13 +7,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * The reason why an operation is skipped.
  *
- * @param because the dependency that was skipped before this operation; null if the operation depends directly on
+ * @param skippedDependency the dependency that was skipped before this operation; null if the operation depends directly on
  *     {@code cause}
  * @param cause the id of the operation that did not succeed
  */
-record Skipped(Turn turn, @Nullable Skipped because, String cause, Ending how) {
+record Skipped(Turn turn, @Nullable Skipped skippedDependency, String cause, Ending ending) {
 
-    private static final int LONGEST_PATH = 32;
+    private static final int MAX_PATH_LENGTH = 32;
 
     /**
      * Creates an exception with the path from the skipped operation to the unsuccessful one. The middle of a long path
@@ -21,10 +21,10 @@ record Skipped(Turn turn, @Nullable Skipped because, String cause, Ending how) {
      */
     DependencyFailedException exception() {
         List<String> path = new ArrayList<>();
-        for (Skipped at = this; at != null && path.size() < LONGEST_PATH; at = at.because) {
-            path.add(at.turn.id);
+        for (Skipped current = this; current != null && path.size() < MAX_PATH_LENGTH; current = current.skippedDependency) {
+            path.add(current.turn.id);
         }
         path.add(cause);
-        return new DependencyFailedException(path, how.outcome(), how.failure());
+        return new DependencyFailedException(path, ending.outcome(), ending.failure());
     }
 }

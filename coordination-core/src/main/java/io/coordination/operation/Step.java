@@ -1,6 +1,6 @@
 package io.coordination.operation;
 
-/** The next step for the thread that runs an operation, as decided by its {@link Run}. */
+/** The next step for the thread that runs an operation, as decided by its {@link OperationRun}. */
 sealed interface Step {
 
     record Attempt(int number) implements Step {}
@@ -12,7 +12,7 @@ sealed interface Step {
     record Pause(long until, boolean endsEarly) implements Step {}
 
     /** Run the rollback of the current operation or of one of its nested operations. */
-    record Undo(Turn undoes, RollbackContext context) implements Step {}
+    record Undo(Turn target, RollbackContext context) implements Step {}
 
     record AwaitNested() implements Step {}
 

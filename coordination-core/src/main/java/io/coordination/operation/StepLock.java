@@ -25,7 +25,7 @@ final class StepLock {
     }
 
     final Lifecycle lifecycle;
-    final ShutDown shutDown;
+    final ShutdownState shutdown;
     final TimeSource time;
     final Alarm alarm;
     final ObserverQueue observers;
@@ -36,24 +36,24 @@ final class StepLock {
      * Signaled when an operation has finished, a caller has been notified, or queue capacity or a key may have become
      * available.
      */
-    private final Condition moved = lock.newCondition();
+    private final Condition progress = lock.newCondition();
 
-    private int waiting;
+    private int waiterCount;
 
     StepLock(
             Lifecycle lifecycle,
-            ShutDown shutDown,
+            ShutdownState shutdown,
             TimeSource time,
             ObserverQueue observers,
             Alarm alarm,
             Executor callbacks,
             Consumer<OperationCall<?>> workers) {
         this.lifecycle = lifecycle;
-        this.shutDown = shutDown;
+        this.shutdown = shutdown;
         this.time = time;
         this.observers = observers;
         this.alarm = alarm;
-        this.targets = new AfterStep.Targets(lifecycle, observers, alarm, callbacks, workers, this::moved);
+        this.targets = new AfterStep.Targets(lifecycle, observers, alarm, callbacks, workers, this::progress);
     }
 
     <R extends @Nullable Object> R step(Action<R> action) {
@@ -74,8 +74,8 @@ final class StepLock {
             Moment now = time.now();
             R result = action.run(now, after);
             lifecycle.endStep(now, after);
-            if (shutDown.isUnderWay && lifecycle.isIdle()) {
-                after.endShutDown(shutDown.end());
+            if (shutdown.isInProgress && lifecycle.isIdle()) {
+                after.completeShutdown(shutdown.end());
             }
             return result;
         } finally {
@@ -93,9 +93,9 @@ final class StepLock {
         }
     }
 
-    void moved() {
-        if (waiting > 0) {
-            moved.signalAll();
+    void progress() {
+        if (waiterCount > 0) {
+            progress.signalAll();
         }
     }
 
@@ -104,12 +104,12 @@ final class StepLock {
      * during the wait.
      */
     @SuppressWarnings("WaitNotInLoop") // callers loop
-    long awaitMove(long nanos) throws InterruptedException {
-        waiting++;
+    long awaitProgress(long nanos) throws InterruptedException {
+        waiterCount++;
         try {
-            return moved.awaitNanos(nanos);
+            return progress.awaitNanos(nanos);
         } finally {
-            waiting--;
+            waiterCount--;
         }
     }
 
@@ -135,9 +135,9 @@ final class StepLock {
     void awaitAtMost(long nanos, BooleanSupplier done) {
         lock.lock();
         try {
-            long left = nanos;
-            while (left > 0 && !done.getAsBoolean()) {
-                left = awaitMove(left);
+            long remaining = nanos;
+            while (remaining > 0 && !done.getAsBoolean()) {
+                remaining = awaitProgress(remaining);
             }
         } catch (InterruptedException e) {
             InterruptibleThread.interruptAgain();
@@ -149,13 +149,13 @@ final class StepLock {
     /** Waits for a condition that is evaluated under the lock. The interrupt status is preserved. */
     void awaitUninterruptibly(BooleanSupplier done) {
         lock.lock();
-        waiting++;
+        waiterCount++;
         try {
             while (!done.getAsBoolean()) {
-                moved.awaitUninterruptibly();
+                progress.awaitUninterruptibly();
             }
         } finally {
-            waiting--;
+            waiterCount--;
             lock.unlock();
         }
     }

@@ -47,7 +47,7 @@ class Turn {
 
     State state = State.WAITING;
     long sequence;
-    int missing;
+    int unmetDependencies;
     /** The operations that must finish first, including those that already have. */
     List<Turn> prerequisites = List.of();
     /** Operations that wait for this one. */
@@ -62,7 +62,7 @@ class Turn {
 
     /** Null until the turn starts. */
     @Nullable
-    Run run;
+    OperationRun run;
     /** The first step for the executing thread once the turn is granted; null after that step has started. */
     @Nullable
     Step next;
@@ -102,7 +102,7 @@ class Turn {
     boolean tookKey;
 
     boolean hasSlot;
-    boolean slotOfCritical;
+    boolean hasCriticalSlot;
     /** For a root: the keys that it holds. */
     List<String> keys = List.of();
     /** For a root: the other operations that run in its turn and have a key. */
@@ -140,12 +140,12 @@ class Turn {
         return options.whenDuplicate() == WhenDuplicate.REPLACE;
     }
 
-    Run begun() {
+    OperationRun begun() {
         return Objects.requireNonNull(run);
     }
 
     /** Returns the outermost enclosing operation, with which this one succeeds or is rolled back. */
-    Turn top() {
+    Turn outermostOperation() {
         Turn turn = this;
         while (turn.outer != null) {
             turn = turn.outer;
@@ -170,7 +170,7 @@ class Turn {
     void waitFor(Turn other, boolean needsSuccess) {
         prerequisites = with(prerequisites, other);
         other.dependents = with(other.dependents, new Edge(this, needsSuccess));
-        missing++;
+        unmetDependencies++;
     }
 
     List<Edge> takeDependents() {
@@ -183,7 +183,7 @@ class Turn {
      * Stops waiting for dependencies. To keep removal cheap, dead edges are purged only when they exceed half of a
      * list.
      */
-    void waitForNothing() {
+    void clearPrerequisites() {
         for (Turn other : prerequisites) {
             List<Edge> edges = other.dependents;
             if (!edges.isEmpty() && ++other.deadDependents > edges.size() / 2) {
@@ -220,7 +220,7 @@ class Turn {
      * never run concurrently.
      */
     @Nullable
-    Turn besideWith(String wanted) {
+    Turn findConcurrentWithKey(String wanted) {
         for (Turn other : root.keyed) {
             if (wanted.equals(other.key) && !isWithin(other)) {
                 return other;
@@ -233,17 +233,17 @@ class Turn {
      * Whether this operation only waits for a transaction of the blocked thread. Operations that run on that thread
      * share its key.
      */
-    boolean isInHandsOf(Turn blocked) {
+    boolean awaitsTransactionOf(Turn blocked) {
         return awaitsTransaction && caller != null && caller.awaits == blocked;
     }
 
     /** Whether this operation runs within the given one or in a turn borrowed from it, at any nesting depth. */
     private boolean isWithin(Turn other) {
-        Turn at = this;
-        while (at != null && at != other) {
-            at = at.outer != null ? at.outer : at.lender;
+        Turn current = this;
+        while (current != null && current != other) {
+            current = current.outer != null ? current.outer : current.lender;
         }
-        return at != null;
+        return current != null;
     }
 
     void adopt(Turn success) {
@@ -255,9 +255,9 @@ class Turn {
 
     /** Adds an element and returns the list. The list is allocated lazily, because most operations never need one. */
     static <E> List<E> with(@Nullable List<E> list, E added) {
-        List<E> some = list == null || list.isEmpty() ? new ArrayList<>(2) : list;
-        some.add(added);
-        return some;
+        List<E> result = list == null || list.isEmpty() ? new ArrayList<>(2) : list;
+        result.add(added);
+        return result;
     }
 
     static <E> List<E> without(List<E> list, E removed) {

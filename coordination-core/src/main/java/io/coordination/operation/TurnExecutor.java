@@ -31,12 +31,12 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
     private final Scheduler scheduler;
     private final boolean ownsScheduler;
     private final Lifecycle lifecycle;
-    private final ShutDown shutDown;
+    private final ShutdownState shutDown;
     private final StepLock steps;
     private final CallingThreads threads;
     private final CallRunner runner;
     private final TurnLending lending;
-    private final Submission submission;
+    private final OperationSubmitter submitter;
     private final Nesting nesting;
 
     TurnExecutor(OperationExecutorBuilder builder) {
@@ -49,18 +49,18 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
         Executor callbacks = Callbacks.on(Objects.requireNonNullElse(builder.callbacks, onDemand));
         steps = new StepLock(
                 new Lifecycle(new Turns(builder.turnRules()), builder.stallThreshold),
-                new ShutDown(builder.shutDownTimeout),
+                new ShutdownState(builder.shutDownTimeout),
                 builder.timeSource,
                 new ObserverQueue(builder.observers),
-                new Alarm(scheduler, this::ring),
+                new Alarm(scheduler, this::onAlarm),
                 callbacks,
                 this::runOnWorker);
         lifecycle = steps.lifecycle;
-        shutDown = steps.shutDown;
+        shutDown = steps.shutdown;
         threads = new CallingThreads(steps);
         runner = new CallRunner(steps, threads, scheduler, Objects.requireNonNullElse(builder.workers, onDemand));
         lending = new TurnLending(steps, threads, runner);
-        submission = new Submission(
+        submitter = new OperationSubmitter(
                 this,
                 steps,
                 threads,
@@ -70,7 +70,7 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
                 builder.whenFull == WhenFull.WAIT ? builder.offerTimeout : Duration.ZERO,
                 builder.stallThreshold,
                 new AtomicLong());
-        nesting = new Nesting(steps, submission, lending, runner);
+        nesting = new Nesting(steps, submitter, lending, runner);
     }
 
     private void runOnWorker(OperationCall<?> call) {
@@ -82,11 +82,11 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
         OperationHandle<T> handle = start(operation);
         try {
             return handle.await();
-        } catch (OperationFailedException failed) {
-            if (failed.getCause() instanceof InterruptedException interrupted) {
+        } catch (OperationFailedException failure) {
+            if (failure.getCause() instanceof InterruptedException interrupted) {
                 throw interrupted;
             }
-            throw failed;
+            throw failure;
         }
     }
 
@@ -96,11 +96,11 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
         if (outer != null) {
             return nesting.start(operation, outer);
         }
-        OperationCall<T> call = submission.create(operation, true);
+        OperationCall<T> call = submitter.create(operation, true);
         OperationHandle<T> handle = enter(call);
         if (handle == call) {
             if (threads.awaits(call)) {
-                refuseDeadlock(call);
+                failIfDeadlocked(call);
             }
             awaitTurn(call);
             runner.runHere(call);
@@ -110,22 +110,22 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
 
     @SuppressWarnings("unchecked") // a joined operation has the same id, and therefore the same result type
     private <T extends @Nullable Object> OperationHandle<T> enter(OperationCall<T> call) {
-        return (OperationHandle<T>) submission.enter(List.of(call)).get(0);
+        return (OperationHandle<T>) submitter.enter(List.of(call)).get(0);
     }
 
     /**
      * Fails the call if it depends on threads that are waiting for this thread's transactions, because it could never
      * get its turn.
      */
-    private void refuseDeadlock(OperationCall<?> call) {
+    private void failIfDeadlocked(OperationCall<?> call) {
         Optional<OperationDeadlockException> deadlock = steps.step((now, after) -> {
-            List<String> path = call.hasNotBegun() ? lifecycle.turns.deadlockBefore(call) : null;
+            List<String> path = call.hasNotBegun() ? lifecycle.turns.findDeadlock(call) : null;
             if (path == null) {
                 return Optional.empty();
             }
-            OperationDeadlockException why = new OperationDeadlockException(path);
-            lifecycle.cancel(call, why, now, after);
-            return Optional.of(why);
+            OperationDeadlockException cause = new OperationDeadlockException(path);
+            lifecycle.cancel(call, cause, now, after);
+            return Optional.of(cause);
         });
         if (deadlock.isPresent()) {
             throw deadlock.get();
@@ -145,14 +145,14 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
 
     @Override
     public <T extends @Nullable Object> OperationHandle<T> submit(Operation<T> operation) {
-        return enter(submission.create(operation, false));
+        return enter(submitter.create(operation, false));
     }
 
     @Override
     public List<OperationHandle<?>> submitAll(List<? extends Operation<?>> operations) {
         List<OperationCall<?>> calls = new ArrayList<>(operations.size());
-        operations.forEach(operation -> calls.add(submission.create(operation, false)));
-        return calls.isEmpty() ? List.of() : submission.enter(calls);
+        operations.forEach(operation -> calls.add(submitter.create(operation, false)));
+        return calls.isEmpty() ? List.of() : submitter.enter(calls);
     }
 
     @Override
@@ -162,7 +162,7 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
 
     @Override
     public Optional<OperationHandle<?>> find(String id) {
-        return locked(() -> Optional.ofNullable((OperationCall<?>) lifecycle.turns.book.find(id)));
+        return locked(() -> Optional.ofNullable((OperationCall<?>) lifecycle.turns.registry.find(id)));
     }
 
     @Override
@@ -170,7 +170,7 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
         return locked(() -> {
             Moment now = now();
             List<Turn> all = new ArrayList<>(running());
-            all.addAll(lifecycle.turns.book.unbegun());
+            all.addAll(lifecycle.turns.registry.unstarted());
             return all.stream()
                     .map(turn -> ((OperationCall<?>) turn).status(now))
                     .toList();
@@ -209,13 +209,13 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
     @Override
     public CompletableFuture<@Nullable Void> shutDown() {
         return steps.step((now, after) -> {
-            shutDown.refuses = true;
+            shutDown.rejectsSubmissions = true;
             return finish(now, after);
         });
     }
 
     private CompletableFuture<@Nullable Void> finish(Moment now, AfterStep after) {
-        if (!shutDown.isUnderWay) {
+        if (!shutDown.isInProgress) {
             log.debug("{} is shutting down", name);
         }
         shutDown.begin(now.nanos());
@@ -224,7 +224,7 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
         }
         giveUpExiting(now, after);
         after.wakeAt(shutDown.nextCheck(now.nanos()));
-        steps.moved();
+        steps.progress();
         return shutDown.ended;
     }
 
@@ -233,7 +233,7 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
         for (Turn turn : lifecycle.begun()) {
             if (((OperationCall<?>) turn).isExiting()) {
                 log.info("The thread of operation {} called System.exit. The operation will not be rolled back.", turn);
-                lifecycle.giveUp(turn, now, after);
+                lifecycle.forceEnd(turn, now, after);
             }
         }
     }
@@ -241,11 +241,11 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
     @Override
     public void close() {
         steps.step((now, after) -> {
-            shutDown.refuses = true;
+            shutDown.rejectsSubmissions = true;
             shutDown.begin(now.nanos());
             giveUpExiting(now, after);
             lifecycle.cancelAll("the executor " + name + " is closed", now, after);
-            steps.moved();
+            steps.progress();
             return name;
         });
         // Give interrupted bodies time to exit and roll back. Do not wait for an operation that is closing the executor
@@ -253,7 +253,7 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
         OperationCall<?> closing = threads.current();
         steps.awaitAtMost(
                 defaultOptions.cancelGrace().toNanos(),
-                () -> running().stream().allMatch(turn -> closing != null && turn.top() == closing.top()));
+                () -> running().stream().allMatch(turn -> closing != null && turn.outermostOperation() == closing.outermostOperation()));
         steps.step((now, after) -> {
             running().forEach(turn -> giveUp((OperationCall<?>) turn, now, after));
             return name;
@@ -271,11 +271,11 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
                 call.name(),
                 call.thread,
                 name);
-        lifecycle.giveUp(call, now, after);
+        lifecycle.forceEnd(call, now, after);
     }
 
     /** Called on the timer thread. Returns the time at which the next action is due. */
-    private long ring() {
+    private long onAlarm() {
         AfterStep after = new AfterStep(steps.targets, true);
         long next = steps.step(this::tick, after);
         after.run();
@@ -284,7 +284,7 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
 
     private long tick(Moment now, AfterStep after) {
         lifecycle.expire(now);
-        if (shutDown.isUnderWay) {
+        if (shutDown.isInProgress) {
             giveUpExiting(now, after);
         }
         if (shutDown.isDue(now.nanos())) {
@@ -292,7 +292,7 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
         }
         long next = Math.min(lifecycle.tick(now, after), shutDown.nextCheck(now.nanos()));
         for (Turn turn : lifecycle.begun()) {
-            UnseenWaits waits = ((OperationCall<?>) turn).submitted;
+            UntrackedWaitDetector waits = ((OperationCall<?>) turn).submitted;
             next = waits == null ? next : Math.min(next, waits.check(now.nanos()));
         }
         return next;
@@ -309,8 +309,8 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
     }
 
     @Override
-    public boolean cancel(OperationCall<?> call, Throwable why) {
-        return steps.step((now, after) -> lifecycle.cancel(call, why, now, after));
+    public boolean cancel(OperationCall<?> call, Throwable cause) {
+        return steps.step((now, after) -> lifecycle.cancel(call, cause, now, after));
     }
 
     @Override
@@ -326,8 +326,8 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
 
     @Override
     public Runnable attach(OperationCall<?> call) {
-        OperationCall<?> before = threads.enter(call);
-        return () -> threads.enter(before);
+        OperationCall<?> previous = threads.enter(call);
+        return () -> threads.enter(previous);
     }
 
     @Override
@@ -337,7 +337,7 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
     }
 
     @Override
-    public void remember(Turn over, OperationOutcome outcome) {
-        lifecycle.turns.book.remember(over, new Ending(outcome, null, now().nanos()));
+    public void remember(Turn finished, OperationOutcome outcome) {
+        lifecycle.turns.registry.remember(finished, new Ending(outcome, null, now().nanos()));
     }
 }

@@ -22,13 +22,13 @@ record TurnLending(StepLock steps, CallingThreads threads, CallRunner runner) {
         if (self == null) {
             return true;
         }
-        long by = steps.time.nanos() + nanos;
+        long deadline = steps.time.nanos() + nanos;
         while (!steps.locked(() -> target.hasReached(end))) {
-            long left = by - steps.time.nanos();
-            if (left <= 0) {
+            long remaining = deadline - steps.time.nanos();
+            if (remaining <= 0) {
                 return false;
             }
-            awaitOnce(self, new Wait.OnTurn(target), () -> target.hasReached(end), left);
+            awaitOnce(self, new Wait.OnTurn(target), () -> target.hasReached(end), remaining);
         }
         return true;
     }
@@ -47,8 +47,8 @@ record TurnLending(StepLock steps, CallingThreads threads, CallRunner runner) {
         // An interrupt aimed at the lender must not reach the borrowing operation. Only the body's own thread needs
         // shielding: other threads may also lend the turn, but they are never interrupted on behalf of the body.
         InterruptibleThread body = Objects.requireNonNull(self.interruptible);
-        boolean shields = body.isCallingThread();
-        if (shields) {
+        boolean shielded = body.isCallingThread();
+        if (shielded) {
             body.shield();
         }
         try {
@@ -60,7 +60,7 @@ record TurnLending(StepLock steps, CallingThreads threads, CallRunner runner) {
             steps.awaitUninterruptibly(() ->
                     lent.report != null || !lent.boundToThread && lent.begun().awaitsTransaction());
         } finally {
-            if (shields) {
+            if (shielded) {
                 body.unshield();
             }
             unblock(self, wait);
@@ -94,7 +94,7 @@ record TurnLending(StepLock steps, CallingThreads threads, CallRunner runner) {
                 return (OperationCall<?>) lend.turn();
             }
             try {
-                waitForMove(self, wait, nanos);
+                waitForProgress(self, wait, nanos);
             } finally {
                 self.unblocked(wait);
             }
@@ -104,22 +104,22 @@ record TurnLending(StepLock steps, CallingThreads threads, CallRunner runner) {
         }
     }
 
-    private void waitForMove(OperationCall<?> self, Wait wait, long nanos) throws InterruptedException {
+    private void waitForProgress(OperationCall<?> self, Wait wait, long nanos) throws InterruptedException {
         if (!(wait instanceof Wait.OnKey onKey)) {
-            steps.awaitMove(nanos);
+            steps.awaitProgress(nanos);
             return;
         }
-        TurnQueue queue = steps.lifecycle.turns.book.queue;
-        queue.want(onKey.key(), self.root);
-        boolean given = false;
+        TurnQueue queue = steps.lifecycle.turns.registry.queue;
+        queue.addWaiter(onKey.key(), self.root);
+        boolean granted = false;
         try {
-            while (!given && self.report == null) {
-                steps.awaitMove(nanos);
-                given = queue.holder(onKey.key()) == self.root;
+            while (!granted && self.report == null) {
+                steps.awaitProgress(nanos);
+                granted = queue.holder(onKey.key()) == self.root;
             }
         } finally {
-            if (!given) {
-                queue.wantNoMore(onKey.key(), self.root);
+            if (!granted) {
+                queue.removeWaiter(onKey.key(), self.root);
             }
         }
     }

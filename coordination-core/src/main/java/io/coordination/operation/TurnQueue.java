@@ -19,7 +19,7 @@ final class TurnQueue {
         /**
          * Running turns that also need this key. They take precedence over queued operations, which have no slot yet.
          */
-        final Deque<Turn> wanted = new ArrayDeque<>(0);
+        final Deque<Turn> waiters = new ArrayDeque<>(0);
 
         @Nullable
         Turn holder;
@@ -29,7 +29,7 @@ final class TurnQueue {
         }
 
         boolean isUnused() {
-            return holder == null && queued.isEmpty() && wanted.isEmpty();
+            return holder == null && queued.isEmpty() && waiters.isEmpty();
         }
     }
 
@@ -54,12 +54,12 @@ final class TurnQueue {
             ready.add(turn);
             return;
         }
-        KeyQueue ofKey = queueOf(turn.key);
-        ofKey.queued.add(turn);
-        if (ofKey.holder == null && ofKey.queued.first() == turn) {
-            Turn before = ofKey.queued.higher(turn);
-            if (before != null) {
-                ready.remove(before);
+        KeyQueue keyQueue = queueOf(turn.key);
+        keyQueue.queued.add(turn);
+        if (keyQueue.holder == null && keyQueue.queued.first() == turn) {
+            Turn previousFirst = keyQueue.queued.higher(turn);
+            if (previousFirst != null) {
+                ready.remove(previousFirst);
             }
             ready.add(turn);
         }
@@ -71,69 +71,69 @@ final class TurnQueue {
             ready.remove(turn);
             return;
         }
-        KeyQueue ofKey = queueOf(turn.key);
-        boolean wasFirst = ofKey.holder == null && ofKey.queued.first() == turn;
-        ofKey.queued.remove(turn);
+        KeyQueue keyQueue = queueOf(turn.key);
+        boolean wasFirst = keyQueue.holder == null && keyQueue.queued.first() == turn;
+        keyQueue.queued.remove(turn);
         if (wasFirst) {
             ready.remove(turn);
-            offerFirst(ofKey);
+            offerFirst(keyQueue);
         }
-        dropIfUnused(turn.key, ofKey);
+        dropIfUnused(turn.key, keyQueue);
     }
 
     @Nullable
     Turn holder(String key) {
-        KeyQueue ofKey = byKey.get(key);
-        return ofKey == null ? null : ofKey.holder;
+        KeyQueue keyQueue = byKey.get(key);
+        return keyQueue == null ? null : keyQueue.holder;
     }
 
-    void take(String key, Turn root) {
-        KeyQueue ofKey = queueOf(key);
-        if (!ofKey.queued.isEmpty()) {
-            ready.remove(ofKey.queued.first());
+    void acquire(String key, Turn root) {
+        KeyQueue keyQueue = queueOf(key);
+        if (!keyQueue.queued.isEmpty()) {
+            ready.remove(keyQueue.queued.first());
         }
-        ofKey.holder = root;
+        keyQueue.holder = root;
         root.keys = Turn.with(root.keys, key);
     }
 
     /** Releases the key to a running turn that is waiting for it, or otherwise to the first queued operation. */
-    void giveBack(String key, Turn root) {
-        KeyQueue ofKey = byKey.get(key);
-        if (ofKey == null || ofKey.holder != root) {
+    void release(String key, Turn root) {
+        KeyQueue keyQueue = byKey.get(key);
+        if (keyQueue == null || keyQueue.holder != root) {
             return;
         }
         root.keys = Turn.without(root.keys, key);
-        Turn next = nextThatWants(ofKey);
-        ofKey.holder = next;
+        Turn next = nextWaiter(keyQueue);
+        keyQueue.holder = next;
         if (next != null) {
             next.keys = Turn.with(next.keys, key);
         } else {
-            offerFirst(ofKey);
-            dropIfUnused(key, ofKey);
+            offerFirst(keyQueue);
+            dropIfUnused(key, keyQueue);
         }
     }
 
     /** Skips finished turns, because two threads of the same turn may have requested the key. */
-    private static @Nullable Turn nextThatWants(KeyQueue ofKey) {
-        Turn next = ofKey.wanted.poll();
+    private static @Nullable Turn nextWaiter(KeyQueue keyQueue) {
+        Turn next = keyQueue.waiters.poll();
         while (next != null && next.state == Turn.State.OVER) {
-            next = ofKey.wanted.poll();
+            next = keyQueue.waiters.poll();
         }
         return next;
     }
 
     /** Registers a running turn to receive the key when it becomes free. */
-    void want(String key, Turn root) {
-        queueOf(key).wanted.add(root);
+    void addWaiter(String key, Turn root) {
+        queueOf(key).waiters.add(root);
     }
 
     /** Withdraws a running turn's request for the key, and releases the key if it has been granted in the meantime. */
-    void wantNoMore(String key, Turn root) {
-        KeyQueue ofKey = byKey.get(key);
-        if (ofKey != null && !ofKey.wanted.remove(root)) {
-            giveBack(key, root);
-        } else if (ofKey != null) {
-            dropIfUnused(key, ofKey);
+    void removeWaiter(String key, Turn root) {
+        KeyQueue keyQueue = byKey.get(key);
+        if (keyQueue != null && !keyQueue.waiters.remove(root)) {
+            release(key, root);
+        } else if (keyQueue != null) {
+            dropIfUnused(key, keyQueue);
         }
     }
 
@@ -149,14 +149,14 @@ final class TurnQueue {
         return byKey.computeIfAbsent(key, unused -> new KeyQueue(order));
     }
 
-    private void offerFirst(KeyQueue ofKey) {
-        if (ofKey.holder == null && !ofKey.queued.isEmpty()) {
-            ready.add(ofKey.queued.first());
+    private void offerFirst(KeyQueue keyQueue) {
+        if (keyQueue.holder == null && !keyQueue.queued.isEmpty()) {
+            ready.add(keyQueue.queued.first());
         }
     }
 
-    private void dropIfUnused(String key, KeyQueue ofKey) {
-        if (ofKey.isUnused()) {
+    private void dropIfUnused(String key, KeyQueue keyQueue) {
+        if (keyQueue.isUnused()) {
             byKey.remove(key);
         }
     }

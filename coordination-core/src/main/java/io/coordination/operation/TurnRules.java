@@ -9,8 +9,8 @@ package io.coordination.operation;
  * @param reservedForCritical the part of the capacity that is reserved for critical operations
  * @param evicts whether a higher-priority operation evicts a lower-priority one from a full queue
  * @param agingNanos the waiting time that is equivalent to one priority level; 0 if priorities are strict
- * @param remembered the maximum number of retained ids of finished operations
- * @param rememberNanos how long those ids are retained
+ * @param maxRetainedIds the maximum number of retained ids of finished operations
+ * @param retentionNanos how long those ids are retained
  */
 record TurnRules(
         String executor,
@@ -19,11 +19,11 @@ record TurnRules(
         int reservedForCritical,
         boolean evicts,
         long agingNanos,
-        int remembered,
-        long rememberNanos) {
+        int maxRetainedIds,
+        long retentionNanos) {
 
     /** Returns the maximum number of non-critical operations that may run concurrently. */
-    int slotsForAll() {
+    int nonCriticalSlots() {
         return concurrency > 1 ? concurrency - 1 : 1;
     }
 
@@ -31,10 +31,10 @@ record TurnRules(
      * Defines the queue order. The rank of an operation never changes while it waits, and the comparison never reads a
      * clock.
      */
-    int compare(Turn one, Turn other) {
-        int byBand = Integer.compare(band(one.priority), band(other.priority));
-        int byRank = byBand != 0 ? byBand : Long.compare(rank(one), rank(other));
-        return byRank != 0 ? byRank : Long.compare(one.sequence, other.sequence);
+    int compare(Turn first, Turn second) {
+        int byBand = Integer.compare(band(first.priority), band(second.priority));
+        int byRank = byBand != 0 ? byBand : Long.compare(rank(first), rank(second));
+        return byRank != 0 ? byRank : Long.compare(first.sequence, second.sequence);
     }
 
     private int band(Priority priority) {

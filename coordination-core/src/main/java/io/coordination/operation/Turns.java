@@ -19,21 +19,21 @@ import org.jspecify.annotations.Nullable;
 /** Decides which operation runs next. A pure state machine: the current time is passed in. */
 final class Turns {
 
-    final TurnBook book;
+    final OperationRegistry registry;
     private final TurnRules rules;
     private final TurnQueue queue;
     private final Dependents dependents;
-    private final QueueSpace space;
+    private final QueueCapacity capacity;
 
     private int slots;
-    private int slotsOfAll;
+    private int nonCriticalSlots;
 
     Turns(TurnRules rules) {
         this.rules = rules;
-        book = new TurnBook(rules);
-        queue = book.queue;
-        dependents = new Dependents(book);
-        space = new QueueSpace(book, dependents);
+        registry = new OperationRegistry(rules);
+        queue = registry.queue;
+        dependents = new Dependents(registry);
+        capacity = new QueueCapacity(registry, dependents);
     }
 
     /** Admits either all of the given operations to the queue or none. */
@@ -47,7 +47,7 @@ final class Turns {
             }
         }
         for (Turn turn : turns) {
-            Refused refused = objectionToDependencies(turn, batch, within, now);
+            Refused refused = validateDependencies(turn, batch, within, now);
             if (refused != null) {
                 return refused;
             }
@@ -60,9 +60,9 @@ final class Turns {
         if (!cycle.isEmpty()) {
             return new Refused(Objects.requireNonNull(batch.get(cycle.get(0))), CYCLE, cycle);
         }
-        Turn without = !isBatch && canBegin(turns.get(0)) ? null : space.make(turns, now);
-        if (without != null) {
-            return new Refused(without, QUEUE_FULL, List.of());
+        Turn overflow = !isBatch && canBegin(turns.get(0)) ? null : capacity.makeSpace(turns, now);
+        if (overflow != null) {
+            return new Refused(overflow, QUEUE_FULL, List.of());
         }
         turns.forEach(turn -> enter(turn, now));
         turns.forEach(turn -> link(turn, now));
@@ -70,13 +70,13 @@ final class Turns {
     }
 
     private boolean isInUse(Turn turn) {
-        Turn other = book.find(turn.id);
+        Turn other = registry.find(turn.id);
         return other != null && !(turn.replaces() && other.hasNotBegun());
     }
 
     /** Returns the rejection if the operation cannot wait for its dependencies, otherwise null. */
     @Nullable
-    Refused objectionToDependencies(Turn turn, Map<String, Turn> batch, @Nullable Turn within, long now) {
+    Refused validateDependencies(Turn turn, Map<String, Turn> batch, @Nullable Turn within, long now) {
         for (Dependency dependency : turn.operation.dependencies()) {
             String id = dependency.id();
             if (id.equals(turn.id)) {
@@ -87,7 +87,7 @@ final class Turns {
                     return new Refused(turn, CYCLE, List.of(turn.id, id, turn.id));
                 }
             }
-            if (book.find(id) == null && !batch.containsKey(id) && book.ended.outcome(id, now) == null) {
+            if (registry.find(id) == null && !batch.containsKey(id) && registry.ended.outcome(id, now) == null) {
                 return new Refused(turn, UNKNOWN_DEPENDENCY, List.of(turn.id, id));
             }
         }
@@ -104,17 +104,17 @@ final class Turns {
     }
 
     private void enter(Turn turn, long now) {
-        Turn other = book.find(turn.id);
+        Turn other = registry.find(turn.id);
         if (other != null) {
-            book.drop(other, replaced(other, now));
+            registry.drop(other, replaced(other, now));
             dependents.settle(other, new Ending(OperationOutcome.CANCELLED, null, now));
         }
-        book.enter(turn);
+        registry.register(turn);
     }
 
     static Ending replaced(Turn turn, long now) {
-        Throwable why = new OperationCancelledException(turn, "it was replaced by another operation with the same id");
-        return new Ending(OperationOutcome.CANCELLED, why, now);
+        Throwable cause = new OperationCancelledException(turn, "it was replaced by another operation with the same id");
+        return new Ending(OperationOutcome.CANCELLED, cause, now);
     }
 
     private void link(Turn turn, long now) {
@@ -124,14 +124,14 @@ final class Turns {
                 dependents.skip(skipped);
                 return;
             }
-            Turn other = book.find(dependency.id());
+            Turn other = registry.find(dependency.id());
             if (other != null) {
                 turn.waitFor(other, needsSuccess(dependency));
-                book.lift(other, turn.priority);
+                registry.raisePriority(other, turn.priority);
             }
         }
-        if (turn.missing == 0) {
-            book.enqueue(turn);
+        if (turn.unmetDependencies == 0) {
+            registry.enqueue(turn);
         }
     }
 
@@ -144,14 +144,14 @@ final class Turns {
      * longer retained.
      */
     private @Nullable Skipped skippedBy(Dependency dependency, Turn turn, long now) {
-        Turn other = book.find(dependency.id());
-        OperationOutcome outcome = other == null ? book.ended.outcome(dependency.id(), now) : null;
+        Turn other = registry.find(dependency.id());
+        OperationOutcome outcome = other == null ? registry.ended.outcome(dependency.id(), now) : null;
         boolean maySucceed = other == null ? outcome == OperationOutcome.SUCCEEDED : !other.failed;
         if (maySucceed || !needsSuccess(dependency)) {
             return null;
         }
-        Ending how = new Ending(outcome == null ? OperationOutcome.FAILED : outcome, null, now);
-        return new Skipped(turn, null, dependency.id(), how);
+        Ending ending = new Ending(outcome == null ? OperationOutcome.FAILED : outcome, null, now);
+        return new Skipped(turn, null, dependency.id(), ending);
     }
 
     /**
@@ -166,14 +166,14 @@ final class Turns {
         }
         begin(next, next);
         next.hasSlot = true;
-        next.slotOfCritical = next.priority == Priority.CRITICAL;
+        next.hasCriticalSlot = next.priority == Priority.CRITICAL;
         slots++;
-        slotsOfAll += next.slotOfCritical ? 0 : 1;
+        nonCriticalSlots += next.hasCriticalSlot ? 0 : 1;
         return next;
     }
 
     boolean hasSlotFor(Turn turn) {
-        return slots < rules.concurrency() && (turn.priority == Priority.CRITICAL || slotsOfAll < rules.slotsForAll());
+        return slots < rules.concurrency() && (turn.priority == Priority.CRITICAL || nonCriticalSlots < rules.nonCriticalSlots());
     }
 
     /** Starts a queued operation in the turn of {@code lender}, which waits for it. */
@@ -183,19 +183,19 @@ final class Turns {
     }
 
     private void begin(Turn turn, Turn root) {
-        book.begins(turn);
+        registry.markStarted(turn);
         turn.state = Turn.State.TAKEN;
         turn.enter(root);
         turn.prerequisites = List.of();
         if (turn.key != null && queue.holder(turn.key) == null) {
-            queue.take(turn.key, root);
+            queue.acquire(turn.key, root);
             turn.tookKey = true;
         }
     }
 
     /** Starts a nested operation. Its dependencies have finished, and the root holds its key. */
     void beginWithin(Turn turn, Turn outer) {
-        book.beginsNested(turn);
+        registry.markNestedStarted(turn);
         turn.state = Turn.State.TAKEN;
         turn.outer = outer;
         turn.enter(outer.root);
@@ -203,17 +203,17 @@ final class Turns {
 
     /** Returns the rejection if the operation must not be nested in {@code outer}, otherwise null. */
     @Nullable
-    Refused objectionWithin(Turn turn, Turn outer, long now) {
-        return book.find(turn.id) != null
+    Refused validateNested(Turn turn, Turn outer, long now) {
+        return registry.find(turn.id) != null
                 ? new Refused(turn, DUPLICATE, List.of())
-                : objectionToDependencies(turn, Map.of(), outer, now);
+                : validateDependencies(turn, Map.of(), outer, now);
     }
 
     /** Returns a dependency that must finish before a nested operation can start, or null if there is none. */
     @Nullable
-    Turn unmet(Turn turn, Turn outer) {
+    Turn findUnmetDependency(Turn turn, Turn outer) {
         for (Dependency dependency : turn.operation.dependencies()) {
-            Turn other = book.find(dependency.id());
+            Turn other = registry.find(dependency.id());
             if (other != null && !hasSucceededWith(outer, other) && !(other.failed && needsSuccess(dependency))) {
                 return other;
             }
@@ -238,8 +238,8 @@ final class Turns {
      * that depend on it.
      */
     private static boolean hasSucceededWith(Turn outer, Turn other) {
-        Turn top = outer.top();
-        return top.adopted != null && top.adopted.contains(other);
+        Turn outermost = outer.outermostOperation();
+        return outermost.adopted != null && outermost.adopted.contains(other);
     }
 
     /** Acquires a key for a nested operation. Returns null on success, or otherwise the event to wait for first. */
@@ -247,14 +247,14 @@ final class Turns {
     Wait takeKey(String key, Turn outer) {
         Turn holder = queue.holder(key);
         if (holder == null) {
-            queue.take(key, outer.root);
+            queue.acquire(key, outer.root);
             return null;
         }
         if (holder != outer.root) {
             return new Wait.OnKey(key);
         }
-        Turn beside = outer.besideWith(key);
-        return beside == null ? null : new Wait.OnTurn(beside);
+        Turn concurrent = outer.findConcurrentWithKey(key);
+        return concurrent == null ? null : new Wait.OnTurn(concurrent);
     }
 
     /** Determines how the blocked operation can resolve the given wait. */
@@ -266,46 +266,46 @@ final class Turns {
      * Returns the path of a deadlock that prevents the operation from ever getting its turn, or null if there is none.
      */
     @Nullable
-    List<String> deadlockBefore(Turn unbegun) {
-        Stream<Wait> waits = unbegun.state == Turn.State.WAITING
-                ? unbegun.prerequisites.stream().map(Wait.OnTurn::new)
-                : Stream.ofNullable(unbegun.key).map(Wait.OnKey::new);
+    List<String> findDeadlock(Turn unstarted) {
+        Stream<Wait> waits = unstarted.state == Turn.State.WAITING
+                ? unstarted.prerequisites.stream().map(Wait.OnTurn::new)
+                : Stream.ofNullable(unstarted.key).map(Wait.OnKey::new);
         for (Wait wait : waits.toList()) {
-            if (unblock(unbegun, wait) instanceof Unblocking.Deadlock deadlock) {
+            if (unblock(unstarted, wait) instanceof Unblocking.Deadlock deadlock) {
                 return deadlock.path();
             }
         }
         return null;
     }
 
-    void endUnbegun(Turn turn, Ending how) {
-        book.drop(turn, how);
-        dependents.settle(turn, how);
+    void endUnstarted(Turn turn, Ending ending) {
+        registry.drop(turn, ending);
+        dependents.settle(turn, ending);
     }
 
     /**
      * Called when a failure has been reported to the caller. Skips the dependents that require the operation to
      * succeed.
      */
-    void failed(Turn turn, Ending how) {
-        dependents.failed(turn, how);
+    void failed(Turn turn, Ending ending) {
+        dependents.failed(turn, ending);
     }
 
     /**
      * Called when the caller has been notified but its transaction is still open. Releases the slot and the id, but not
      * the keys. Dependents proceed, because they may belong to the same transaction.
      */
-    void awaitTransaction(Turn turn, Ending how) {
+    void awaitTransaction(Turn turn, Ending ending) {
         turn.awaitsTransaction = true;
-        if (isAdopted(turn, how)) {
+        if (isAdopted(turn, ending)) {
             return;
         }
         releaseSlot(turn);
         List<Turn> all = new ArrayList<>(turn.adopted == null ? List.of() : turn.adopted);
         all.add(turn);
-        for (Turn each : all) {
-            book.forget(each, how);
-            dependents.settle(each, how);
+        for (Turn finished : all) {
+            registry.forget(finished, ending);
+            dependents.settle(finished, ending);
         }
     }
 
@@ -313,79 +313,79 @@ final class Turns {
      * A successful nested operation may still be rolled back with the outermost one, so outside dependents must wait
      * until that one finishes.
      */
-    private boolean isAdopted(Turn turn, Ending how) {
-        if (turn.outer == null || !how.isSuccess()) {
+    private boolean isAdopted(Turn turn, Ending ending) {
+        if (turn.outer == null || !ending.isSuccess()) {
             return false;
         }
-        if (book.find(turn.id) == turn) {
-            turn.top().adopt(turn);
-            turn.waits = Turn.with(null, new Wait.OnTurn(turn.top()));
+        if (registry.find(turn.id) == turn) {
+            turn.outermostOperation().adopt(turn);
+            turn.waits = Turn.with(null, new Wait.OnTurn(turn.outermostOperation()));
         }
         return true;
     }
 
     /** Finishes an operation and releases its turn. */
-    void over(Turn turn, Ending how) {
+    void finish(Turn turn, Ending ending) {
         if (turn.state == Turn.State.OVER) {
             return;
         }
         turn.leave();
-        if (isAdopted(turn, how)) {
+        if (isAdopted(turn, ending)) {
             return;
         }
-        if (turn.outer != null && turn.top().adopted != null) {
+        if (turn.outer != null && turn.outermostOperation().adopted != null) {
             // Success was reported to the caller, but its transaction was then rolled back.
-            turn.top().adopted.remove(turn);
+            turn.outermostOperation().adopted.remove(turn);
         }
-        end(turn, how);
+        end(turn, ending);
         if (turn.adopted != null) {
-            turn.adopted.forEach(nested -> end(nested, how.isSuccess() ? how : how.asFailure()));
+            turn.adopted.forEach(nested -> end(nested, ending.isSuccess() ? ending : ending.asFailure()));
             turn.adopted = null;
         }
     }
 
     /** Frees the id of a successful nested operation that has been rolled back. */
-    void undone(Turn nested, Ending how) {
-        Turn top = nested.top();
-        if (top.adopted != null && top.adopted.remove(nested)) {
-            end(nested, how);
-            book.remember(nested, how);
+    void undone(Turn nested, Ending ending) {
+        Turn outermost = nested.outermostOperation();
+        if (outermost.adopted != null && outermost.adopted.remove(nested)) {
+            end(nested, ending);
+            registry.remember(nested, ending);
         }
     }
 
-    private void end(Turn turn, Ending how) {
+    private void end(Turn turn, Ending ending) {
         turn.state = Turn.State.OVER;
-        book.forget(turn, how);
+        registry.forget(turn, ending);
         if (turn.root == turn) {
             releaseSlot(turn);
             releaseKeys(turn);
         } else if (turn.tookKey && turn.key != null) {
-            queue.giveBack(turn.key, turn.root);
+            queue.release(turn.key, turn.root);
         }
-        dependents.settle(turn, how);
+        dependents.settle(turn, ending);
     }
 
     void releaseSlot(Turn turn) {
         if (turn.hasSlot) {
             turn.hasSlot = false;
             slots--;
-            slotsOfAll -= turn.slotOfCritical ? 0 : 1;
+            nonCriticalSlots -= turn.hasCriticalSlot ? 0 : 1;
         }
     }
 
     void releaseKeys(Turn turn) {
-        List.copyOf(turn.keys).forEach(key -> queue.giveBack(key, turn));
+        List.copyOf(turn.keys).forEach(key -> queue.release(key, turn));
     }
 
     /** Whether some queued operations can never get a turn while the given operations keep their slots. */
-    boolean areHeldUpBy(List<Turn> stuck) {
+    boolean isQueueBlockedBy(List<Turn> stuck) {
         long held = stuck.stream().filter(turn -> turn.hasSlot).count();
-        long heldOfAll = stuck.stream()
-                .filter(turn -> turn.hasSlot && !turn.slotOfCritical)
+        long heldNonCritical = stuck.stream()
+                .filter(turn -> turn.hasSlot && !turn.hasCriticalSlot)
                 .count();
         int critical = queue.size(Priority.CRITICAL);
-        boolean isNoneLeft = held >= rules.concurrency();
-        return isNoneLeft && critical > 0 || (isNoneLeft || heldOfAll >= rules.slotsForAll()) && book.queued > critical;
+        boolean allSlotsHeld = held >= rules.concurrency();
+        return allSlotsHeld && critical > 0 || (allSlotsHeld || heldNonCritical >= rules.nonCriticalSlots()) && registry.queued > critical;
     }
 
     int slotsTaken() {

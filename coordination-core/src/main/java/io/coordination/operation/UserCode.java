@@ -21,13 +21,13 @@ final class UserCode {
     private final OperationCall<?> call;
 
     /** Whether the user code has started. The setup that precedes it may fail too. */
-    boolean reached;
+    boolean hasStarted;
 
     /**
      * Whether an interceptor prevented the rollback from starting. Its exception then states the reason, and its stack
      * trace is of no interest.
      */
-    private boolean isHeldBack;
+    private boolean isVetoed;
 
     @Nullable
     Throwable thrown;
@@ -40,10 +40,10 @@ final class UserCode {
     /** Runs the body under its lease. Returns the body's result, or null if it throws. */
     @Nullable
     Object runBody() {
-        RunningBody inside = new RunningBody(interruptible(), outerBody());
+        RunningBody runningBody = new RunningBody(interruptible(), outerBody());
         call.thread = RunningBody.threadName();
-        call.inside = inside;
-        OperationCall<?> before = threads.enter(call);
+        call.runningBody = runningBody;
+        OperationCall<?> previous = threads.enter(call);
         Scope scope = enterSurrounding(call);
         Object result = null;
         try {
@@ -55,8 +55,8 @@ final class UserCode {
             thrown = failure;
         } finally {
             close(scope);
-            inside.leave();
-            threads.enter(before);
+            runningBody.leave();
+            threads.enter(previous);
             call.thread = null;
         }
         return thrown == null ? result : null;
@@ -67,11 +67,11 @@ final class UserCode {
         if (call.lease == null) {
             return run();
         }
-        Lease held = call.lease.forBody(loss -> call.owner.cancel(call, loss));
+        Lease bodyLease = call.lease.forBody(loss -> call.owner.cancel(call, loss));
         Object result = null;
         // If the lease is lost, closing the frame throws LeaseLostException, or adds it to the body's exception as
         // suppressed.
-        try (LeaseFrame frame = held.enter()) {
+        try (LeaseFrame frame = bodyLease.enter()) {
             result = run();
         } catch (LeaseLostException lost) {
             // The stage of an asynchronous body signals when the work has ended. Nothing is rolled back before that.
@@ -84,11 +84,11 @@ final class UserCode {
 
     private @Nullable Object run() throws Exception {
         OperationInterceptor interceptor = interceptor();
-        OperationInterceptor.Result instead = interceptor == null ? null : interceptor.beforeBody();
-        if (instead != null) {
-            return call.operation.isAsync() ? CompletableFuture.completedFuture(instead.value()) : instead.value();
+        OperationInterceptor.Result substitute = interceptor == null ? null : interceptor.beforeBody();
+        if (substitute != null) {
+            return call.operation.isAsync() ? CompletableFuture.completedFuture(substitute.value()) : substitute.value();
         }
-        reached = true;
+        hasStarted = true;
         Object result = call.operation.run(call);
         if (result == null && call.operation.isAsync()) {
             throw new NullPointerException(
@@ -102,87 +102,87 @@ final class UserCode {
         if (factory != null && call.interceptor == null) {
             call.interceptor = factory.create(call.intercepted());
         } else if (factory == null && call.outer instanceof OperationCall<?> outer && !call.isForRollback) {
-            OperationInterceptor around = outer.interceptor;
-            if (around != null && call.operation.rollback() != null) {
-                around.nested(call.name());
+            OperationInterceptor outerInterceptor = outer.interceptor;
+            if (outerInterceptor != null && call.operation.rollback() != null) {
+                outerInterceptor.nested(call.name());
             }
         }
         return call.interceptor;
     }
 
     /** Runs a rollback, shielded from the interrupt that ended the body. */
-    void runRollback(OperationCall<?> undoes, Rollback own, RollbackContext context) {
-        OperationInterceptor interceptor = undoes.interceptor;
-        Rollback rollback = interceptor == null ? own : given -> intercept(interceptor, own, given);
+    void runRollback(OperationCall<?> target, Rollback userRollback, RollbackContext context) {
+        OperationInterceptor interceptor = target.interceptor;
+        Rollback rollback = interceptor == null ? userRollback : actualContext -> intercept(interceptor, userRollback, actualContext);
         InterruptibleThread shield = interruptible();
         shield.shield();
-        RunningBody inside = new RunningBody();
+        RunningBody runningBody = new RunningBody();
         call.thread = RunningBody.threadName();
-        call.undoing = inside;
-        OperationCall<?> before = threads.enter(call);
-        Runnable putBack = undoes.surrounding.transactions().leaveEnded();
-        Scope scope = enterSurrounding(undoes);
+        call.runningRollback = runningBody;
+        OperationCall<?> previous = threads.enter(call);
+        Runnable restoreTransaction = target.surrounding.transactions().leaveEnded();
+        Scope scope = enterSurrounding(target);
         try {
-            CallLease lease = undoes.nearestLease();
+            CallLease lease = target.nearestLease();
             if (lease == null) {
-                reached = true;
+                hasStarted = true;
                 rollback.undo(context);
             } else {
                 undoUnder(lease.forRollback(), rollback, context);
             }
         } catch (Throwable failure) {
             thrown = failure;
-            if (isHeldBack) {
+            if (isVetoed) {
                 log.warn("{}", failure.getMessage());
             } else {
-                log.error("The rollback of {} failed, attempt {}", undoes, context.attempt(), failure);
+                log.error("The rollback of {} failed, attempt {}", target, context.attempt(), failure);
             }
         } finally {
             close(scope);
-            putBack.run();
-            inside.leave();
-            call.undoing = null;
+            restoreTransaction.run();
+            runningBody.leave();
+            call.runningRollback = null;
             call.thread = null;
-            threads.enter(before);
+            threads.enter(previous);
             shield.unshield();
         }
     }
 
     private void intercept(OperationInterceptor interceptor, Rollback rollback, RollbackContext context)
             throws Exception {
-        isHeldBack = true;
+        isVetoed = true;
         interceptor.undo(
-                given -> {
-                    isHeldBack = false;
-                    rollback.undo(given);
+                actualContext -> {
+                    isVetoed = false;
+                    rollback.undo(actualContext);
                 },
                 context);
-        isHeldBack = false;
+        isVetoed = false;
     }
 
     @SuppressWarnings("try") // the frame is not referenced, only closed
     private void undoUnder(Lease lease, Rollback rollback, RollbackContext context) throws Exception {
         try (LeaseFrame frame = lease.enter()) {
-            reached = true;
-            rollback.undo(context.under(lease));
+            hasStarted = true;
+            rollback.undo(context.withLease(lease));
         }
     }
 
     private InterruptibleThread interruptible() {
-        for (OperationCall<?> at = call; at != null; at = (OperationCall<?>) at.outer) {
-            if (at != call && undoingHere(at) != null) {
+        for (OperationCall<?> level = call; level != null; level = (OperationCall<?>) level.outer) {
+            if (level != call && rollbackOnThisThread(level) != null) {
                 // That rollback's shield does not extend to operations nested in it.
                 break;
             }
-            InterruptibleThread thread = at.interruptible;
+            InterruptibleThread thread = level.interruptible;
             if (thread != null && thread.isCallingThread()) {
                 call.interruptible = thread;
                 return thread;
             }
         }
-        InterruptibleThread mine = new InterruptibleThread();
-        call.interruptible = mine;
-        return mine;
+        InterruptibleThread created = new InterruptibleThread();
+        call.interruptible = created;
+        return created;
     }
 
     /** Returns the body or rollback of the outer operation if it is running on the calling thread. */
@@ -191,23 +191,23 @@ final class UserCode {
         if (outer == null) {
             return null;
         }
-        RunningBody undoing = undoingHere(outer);
-        return undoing == null ? onThisThread(outer.inside) : undoing;
+        RunningBody runningRollback = rollbackOnThisThread(outer);
+        return runningRollback == null ? onThisThread(outer.runningBody) : runningRollback;
     }
 
-    private static @Nullable RunningBody undoingHere(OperationCall<?> of) {
-        return onThisThread(of.undoing);
+    private static @Nullable RunningBody rollbackOnThisThread(OperationCall<?> operationCall) {
+        return onThisThread(operationCall.runningRollback);
     }
 
     private static @Nullable RunningBody onThisThread(@Nullable RunningBody body) {
         return body != null && body.isOnCallingThread() ? body : null;
     }
 
-    private static Scope enterSurrounding(OperationCall<?> of) {
+    private static Scope enterSurrounding(OperationCall<?> operationCall) {
         try {
-            return of.surrounding.enter();
-        } catch (RuntimeException | Error failed) {
-            log.error("The context of {} could not be restored; the operation runs without it", of, failed);
+            return operationCall.surrounding.enter();
+        } catch (RuntimeException | Error failure) {
+            log.error("The context of {} could not be restored; the operation runs without it", operationCall, failure);
             return Scope.NONE;
         }
     }
@@ -215,8 +215,8 @@ final class UserCode {
     private void close(Scope scope) {
         try {
             scope.close();
-        } catch (RuntimeException | Error failed) {
-            log.error("The context of {} could not be cleared", call, failed);
+        } catch (RuntimeException | Error failure) {
+            log.error("The context of {} could not be cleared", call, failure);
         }
     }
 }

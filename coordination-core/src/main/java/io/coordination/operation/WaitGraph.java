@@ -18,8 +18,8 @@ final class WaitGraph {
 
     private final TurnQueue queue;
     private final Turn blocked;
-    private final Map<Turn, Turn> from = new HashMap<>();
-    private final Deque<Turn> left = new ArrayDeque<>();
+    private final Map<Turn, Turn> predecessors = new HashMap<>();
+    private final Deque<Turn> pending = new ArrayDeque<>();
 
     WaitGraph(TurnQueue queue, Turn blocked) {
         this.queue = queue;
@@ -29,13 +29,13 @@ final class WaitGraph {
     Unblocking search(Wait wait) {
         reach(resolve(wait), blocked);
         Turn lendTo = null;
-        while (!left.isEmpty()) {
-            Turn turn = left.pop();
+        while (!pending.isEmpty()) {
+            Turn turn = pending.pop();
             if (turn == blocked) {
                 return new Unblocking.Deadlock(path());
             }
             switch (turn.state) {
-                case WAITING -> turn.prerequisites.forEach(before -> reach(before, turn));
+                case WAITING -> turn.prerequisites.forEach(prerequisite -> reach(prerequisite, turn));
                 case QUEUED -> {
                     Turn holder = holderFor(turn);
                     if (holder != null) {
@@ -60,25 +60,25 @@ final class WaitGraph {
         if (queued.key == null || holder != blocked.root) {
             return holder;
         }
-        Turn beside = blocked.besideWith(queued.key);
-        return beside != null && !queued.boundToThread && beside.isInHandsOf(blocked) ? null : beside;
+        Turn sibling = blocked.findConcurrentWithKey(queued.key);
+        return sibling != null && !queued.boundToThread && sibling.awaitsTransactionOf(blocked) ? null : sibling;
     }
 
     private @Nullable Turn resolve(Wait wait) {
         return wait instanceof Wait.OnTurn onTurn ? onTurn.turn() : queue.holder(((Wait.OnKey) wait).key());
     }
 
-    private void reach(@Nullable Turn turn, Turn by) {
-        if (turn != null && turn.state != Turn.State.OVER && from.putIfAbsent(turn, by) == null) {
-            left.push(turn);
+    private void reach(@Nullable Turn turn, Turn predecessor) {
+        if (turn != null && turn.state != Turn.State.OVER && predecessors.putIfAbsent(turn, predecessor) == null) {
+            pending.push(turn);
         }
     }
 
     private List<String> path() {
         List<String> path = new ArrayList<>();
         path.add(blocked.id);
-        for (Turn at = from.get(blocked); at != null && at != blocked; at = from.get(at)) {
-            path.add(at.id);
+        for (Turn current = predecessors.get(blocked); current != null && current != blocked; current = predecessors.get(current)) {
+            path.add(current.id);
         }
         path.add(blocked.id);
         Collections.reverse(path);

@@ -13,22 +13,22 @@ final class Ceiling {
     private static final long UNBOUNDED = Long.MAX_VALUE;
 
     private final LongConsumer raise;
-    private final long ahead;
+    private final long headroom;
     private long stored;
-    private long asked;
+    private long requested;
     private @Nullable String failure;
 
     /**
      * Creates a ceiling.
      *
-     * @param atStart the value that the previous process stored
-     * @param ahead how far above the required value the ceiling is raised, in microseconds
+     * @param initial the value that the previous process stored
+     * @param headroom how far above the required value the ceiling is raised, in microseconds
      * @param raise stores a bound; the outcome is reported through {@link #raised} or {@link #failed}
      */
-    Ceiling(long atStart, long ahead, LongConsumer raise) {
-        this.stored = atStart;
-        this.asked = atStart;
-        this.ahead = ahead;
+    Ceiling(long initial, long headroom, LongConsumer raise) {
+        this.stored = initial;
+        this.requested = initial;
+        this.headroom = headroom;
         this.raise = raise;
     }
 
@@ -49,10 +49,10 @@ final class Ceiling {
         return stored;
     }
 
-    void want(long base) {
-        if (stored != UNBOUNDED && base > stored - ahead / 2 && base > asked - ahead / 2) {
-            asked = base + ahead;
-            raise.accept(asked);
+    void ensureAbove(long base) {
+        if (stored != UNBOUNDED && base > stored - headroom / 2 && base > requested - headroom / 2) {
+            requested = base + headroom;
+            raise.accept(requested);
         }
     }
 
@@ -63,10 +63,10 @@ final class Ceiling {
 
     /** Records a failure. Returns whether the previous attempt had succeeded. */
     boolean failed(String reason) {
-        boolean news = failure == null;
-        asked = stored;
+        boolean isFirstFailure = failure == null;
+        requested = stored;
         failure = reason;
-        return news;
+        return isFirstFailure;
     }
 
     /** Returns the reason why the last attempt to raise the ceiling failed, or null if it succeeded. */

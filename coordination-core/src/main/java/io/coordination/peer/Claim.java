@@ -41,7 +41,7 @@ final class Claim {
     @Nullable
     Moment countsFrom;
 
-    boolean over;
+    boolean ended;
     boolean disowned;
 
     /**
@@ -88,8 +88,8 @@ final class Claim {
     }
 
     void renew(Consumer<? super RenewAnswer> answer, Moment now) {
-        check(now);
-        if (over || disowned || !isHeld()) {
+        expireIfDue(now);
+        if (ended || disowned || !isHeld()) {
             answer.accept(new RenewAnswer.NotHeld());
             if (disowned) {
                 release(null, now);
@@ -113,7 +113,7 @@ final class Claim {
     /** Releases the claim, and returns the stamp of its {@code Free} message. */
     Moment release(@Nullable String next, Moment now) {
         onEnd.accept(this);
-        over = true;
+        ended = true;
         replies.released();
         Moment stamp = requests.stamp(now);
         for (Vote vote : votes) {
@@ -125,7 +125,7 @@ final class Claim {
     // ---- from the voters: the requester has checked that the claim has not ended
 
     void granted(Vote vote, long incarnation, Grant grant, Moment now) {
-        if (disowned || !isNews(vote, incarnation, grant)) {
+        if (disowned || !isNewGrant(vote, incarnation, grant)) {
             return;
         }
         boolean firstGrant = votes.count(this::counts) == 0;
@@ -169,7 +169,7 @@ final class Claim {
         if (isHeld() && !collected && collectBy <= now.nanos()) {
             release(null, now);
         } else if (nextAsk <= now.nanos()) {
-            askAgain(now);
+            retry(now);
         }
     }
 
@@ -179,7 +179,7 @@ final class Claim {
         long due = nextAsk;
         Moment from = countsFrom;
         if (from != null) {
-            due = Math.min(due, from.nanos() + lasts());
+            due = Math.min(due, from.nanos() + validity());
             due = collected ? due : Math.min(due, collectBy);
         }
         return Math.min(due, replies.due());
@@ -212,7 +212,7 @@ final class Claim {
                 && vote.incarnation >= requests.member.known().of(vote.voter);
     }
 
-    boolean isNews(Vote vote, long incarnation, Grant grant) {
+    boolean isNewGrant(Vote vote, long incarnation, Grant grant) {
         return incarnation >= requests.member.known().of(vote.voter)
                 && grant.echo().nanos() > freeMark
                 && grant.echo().nanos() >= vote.yieldMark
@@ -227,8 +227,8 @@ final class Claim {
     }
 
     /** Must run first in every step, so that a late message cannot revive an expired lease. */
-    void check(Moment now) {
-        if (!over && countsFrom != null && now.nanosSince(countsFrom) >= lasts()) {
+    void expireIfDue(Moment now) {
+        if (!ended && countsFrom != null && now.nanosSince(countsFrom) >= validity()) {
             release(null, now);
         }
     }
@@ -237,7 +237,7 @@ final class Claim {
      * A disowned claim lasts longer, because the process may still act on it and reads clocks that differ from the
      * corrected one.
      */
-    private long lasts() {
+    private long validity() {
         return disowned ? times().exclusion(lease) + times().clockDifference() : authority();
     }
 
@@ -251,17 +251,17 @@ final class Claim {
 
     private void evaluate(Moment now) {
         if (isHeld()) {
-            Moment worth = worth(null);
-            if (worth != null) {
-                prolong(worth);
+            Moment quorumStamp = quorumStamp(null);
+            if (quorumStamp != null) {
+                extend(quorumStamp);
             }
             return;
         }
         for (Vote candidate : votes) {
-            Moment worth = counts(candidate) ? worth(candidate) : null;
-            if (worth != null && now.nanosSince(worth) < authority()) {
+            Moment quorumStamp = counts(candidate) ? quorumStamp(candidate) : null;
+            if (quorumStamp != null && now.nanosSince(quorumStamp) < authority()) {
                 base = candidate.base;
-                countsFrom = worth;
+                countsFrom = quorumStamp;
                 nextAsk = Timers.NEVER;
                 collectBy = now.nanos() + times().reservation();
                 if (!replies.isAwaited()) {
@@ -276,12 +276,12 @@ final class Claim {
      * Returns the newest stamp that a majority has echoed, or null if there is none. If a candidate is given, only
      * grants with its base count.
      */
-    private @Nullable Moment worth(@Nullable Vote candidate) {
+    private @Nullable Moment quorumStamp(@Nullable Vote candidate) {
         List<Moment> echoes = votes.echoes(vote -> counts(vote) && (candidate == null || candidate.base == vote.base));
         return echoes.size() >= quorum() ? echoes.get(quorum() - 1) : null;
     }
 
-    private void prolong(Moment from) {
+    private void extend(Moment from) {
         if (countsFrom == null || from.nanos() > countsFrom.nanos()) {
             countsFrom = from;
         }
@@ -299,31 +299,31 @@ final class Claim {
      * Retries with the voters that have not granted, at increasing intervals. If no response is missing, the request
      * only signals that this process is still waiting.
      */
-    void askAgain(Moment now) {
+    void retry(Moment now) {
         if (isHeld()) {
             ask(vote -> vote.echo == null || vote.echo.nanos() < renewStamp, now);
         } else {
             // Request grants again if they are too old or have different bases.
             boolean enough = votes.count(this::counts) >= quorum();
-            ask(enough || !isMissingAnything() ? vote -> true : vote -> !counts(vote), now);
+            ask(enough || !needsRetry() ? vote -> true : vote -> !counts(vote), now);
         }
     }
 
-    private void ask(Predicate<Vote> whom, Moment now) {
-        if (requests.whyNotAsking.get() == null) {
+    private void ask(Predicate<Vote> recipients, Moment now) {
+        if (requests.blockedReason.get() == null) {
             Moment stamp = requests.stamp(now);
             for (Vote vote : votes) {
-                if (whom.test(vote)) {
+                if (recipients.test(vote)) {
                     requests.send(vote.voter, ask(stamp, false));
                 }
             }
         }
         long keepAlive = times().keepAlive(lease);
-        nextAsk = now.nanos() + (isMissingAnything() ? Math.min(backOff, keepAlive) : keepAlive);
-        backOff = Math.min(2 * backOff, PeerTimes.MOST_BACK_OFF * times().retry());
+        nextAsk = now.nanos() + (needsRetry() ? Math.min(backOff, keepAlive) : keepAlive);
+        backOff = Math.min(2 * backOff, PeerTimes.MAX_BACKOFF_FACTOR * times().retry());
     }
 
-    private boolean isMissingAnything() {
+    private boolean needsRetry() {
         return isHeld() || votes.count(vote -> vote.answered) < votes.size() || votes.count(this::counts) > 0;
     }
 

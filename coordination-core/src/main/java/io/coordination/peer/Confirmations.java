@@ -22,7 +22,7 @@ import java.util.TreeMap;
 final class Confirmations {
 
     /** Releases beyond this limit get an immediate response. */
-    static final int MOST_PENDING = 100_000;
+    static final int MAX_PENDING = 100_000;
 
     private final int quorum;
     private final long timeout;
@@ -35,7 +35,7 @@ final class Confirmations {
 
     Confirmations(PeerGroup group, PeerTimes times) {
         this.quorum = group.quorum();
-        this.timeout = PeerTimes.MOST_BACK_OFF * times.retry();
+        this.timeout = PeerTimes.MAX_BACKOFF_FACTOR * times.retry();
         group.voters().forEach(voter -> voters.put(voter, new KnownVoter()));
     }
 
@@ -45,11 +45,11 @@ final class Confirmations {
     void expect(Resource resource, Ticket ticket, Moment stamp, Moment now) {
         Pending release = new Pending(new Acquisition(resource, ticket), stamp.nanos(), now.nanos() + timeout);
         voters.forEach((name, voter) -> {
-            if (!voter.isSilent) {
+            if (!voter.isUnresponsive) {
                 release.awaited.add(name);
             }
         });
-        if (release.awaited.size() >= quorum && byStamp.size() < MOST_PENDING) {
+        if (release.awaited.size() >= quorum && byStamp.size() < MAX_PENDING) {
             byStamp.put(release.stamp, release);
             byAcquisition.put(release.acquisition, release);
         }
@@ -77,13 +77,13 @@ final class Confirmations {
         if (from.incarnation() > voter.incarnation) {
             voter.incarnation = from.incarnation();
             voter.hasConfirmed = false;
-            voter.isSilent = false;
+            voter.isUnresponsive = false;
         }
         if (answer.confirmsFree()) {
             voter.hasConfirmed = true;
             confirm(from.nodeId(), answer.echo());
         }
-        voter.isSilent &= !voter.hasConfirmed;
+        voter.isUnresponsive &= !voter.hasConfirmed;
     }
 
     /** Called when the {@code Free} with this stamp could not be sent to the voter. */
@@ -98,7 +98,7 @@ final class Confirmations {
     void tick(Moment now) {
         while (due() <= now.nanos()) {
             Pending release = byStamp.firstEntry().getValue();
-            voters.forEach((name, voter) -> voter.isSilent |= release.awaited.contains(name));
+            voters.forEach((name, voter) -> voter.isUnresponsive |= release.awaited.contains(name));
             finish(release);
         }
     }
@@ -163,6 +163,6 @@ final class Confirmations {
         boolean hasConfirmed;
 
         /** Whether a release has timed out on this voter. Later releases do not wait for it. */
-        boolean isSilent;
+        boolean isUnresponsive;
     }
 }

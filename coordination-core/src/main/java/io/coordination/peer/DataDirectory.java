@@ -110,8 +110,8 @@ public final class DataDirectory implements TokenCeiling, AutoCloseable {
             throw unusable("it cannot be written: " + failure, failure);
         }
         try {
-            FileLock taken = file.tryLock();
-            if (taken != null) {
+            FileLock fileLock = file.tryLock();
+            if (fileLock != null) {
                 return file;
             }
             file.close();
@@ -160,12 +160,12 @@ public final class DataDirectory implements TokenCeiling, AutoCloseable {
 
     /** Writes atomically: after a crash, the file has either the old or the new content. */
     private void write(String name, long value) {
-        Path fresh = directory.resolve(name + ".new");
+        Path tempFile = directory.resolve(name + ".new");
         try {
-            Files.writeString(fresh, node + "\n" + value + "\n");
-            force(fresh, StandardOpenOption.WRITE);
+            Files.writeString(tempFile, node + "\n" + value + "\n");
+            force(tempFile, StandardOpenOption.WRITE);
             Files.move(
-                    fresh,
+                    tempFile,
                     directory.resolve(name),
                     StandardCopyOption.ATOMIC_MOVE,
                     StandardCopyOption.REPLACE_EXISTING);

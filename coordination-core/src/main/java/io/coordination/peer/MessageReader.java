@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads exactly the lease messages that a {@link MessageWriter} can write, and rejects all others. */
 final class MessageReader extends WireReader {
 
-    private static final int LEAST_BYTES_OF_AN_INCARNATION = 3;
+    private static final int MIN_INCARNATION_BYTES = 3;
 
     private final ProcessId from;
 
@@ -64,7 +64,7 @@ final class MessageReader extends WireReader {
         } else if (kind == State.class) {
             return state();
         } else if (kind == Refused.class) {
-            return new Refused(text(MessageWriter.LONGEST_REASON));
+            return new Refused(text(MessageWriter.MAX_REASON_LENGTH));
         }
         Resource resource = resource();
         Moment echo = moment();
@@ -72,7 +72,7 @@ final class MessageReader extends WireReader {
         if (kind == Grant.class) {
             return new Grant(resource, echo, standing, base(standing.floor()), choice(1) != 0);
         } else if (kind == Queued.class) {
-            return new Queued(resource, echo, standing, duration(), processOrNobody(), choice(1) != 0);
+            return new Queued(resource, echo, standing, duration(), optionalProcess(), choice(1) != 0);
         } else if (kind == Wanted.class) {
             return new Wanted(resource, echo, standing, ticket(echo, null));
         }
@@ -94,13 +94,13 @@ final class MessageReader extends WireReader {
         Standing standing = standing(0);
         int flags = choice(3);
         Map<String, Long> coldVector = (flags & 2) == 0 ? null : incarnations();
-        int parts = (int) number(State.MOST_PARTS);
+        int parts = (int) number(State.MAX_PARTS);
         int part = (int) number(parts - 1L);
-        int count = count(State.MOST_LEASES, State.LEAST_BYTES_OF_A_LEASE);
+        int count = count(State.MAX_LEASES, State.MIN_LEASE_BYTES);
         List<KnownLease> leases = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
             Resource resource = resource();
-            ProcessId owner = processOrNobody();
+            ProcessId owner = optionalProcess();
             Moment echo = moment();
             leases.add(new KnownLease(resource, owner, echo, ticket(echo, owner), duration()));
         }
@@ -114,8 +114,8 @@ final class MessageReader extends WireReader {
         String key = text(Resource.LONGEST);
         try {
             return new Resource(name, key);
-        } catch (IllegalArgumentException refused) {
-            throw malformed("its resource is invalid: " + refused.getMessage());
+        } catch (IllegalArgumentException invalid) {
+            throw malformed("its resource is invalid: " + invalid.getMessage());
         }
     }
 
@@ -124,38 +124,38 @@ final class MessageReader extends WireReader {
     }
 
     private Duration duration() throws MalformedMessageException {
-        return Duration.ofNanos(number(MessageWriter.LONGEST_DURATION.toNanos()));
+        return Duration.ofNanos(number(MessageWriter.MAX_DURATION.toNanos()));
     }
 
     private long base(long reference) throws MalformedMessageException {
         long base = near(reference);
-        if (base < 0 || base > MessageWriter.MOST_BASE) {
+        if (base < 0 || base > MessageWriter.MAX_BASE) {
             throw malformed("the base " + base + " is out of range for a token");
         }
         return base;
     }
 
-    private Ticket ticket(Moment echo, @Nullable ProcessId before) throws MalformedMessageException {
-        return new Ticket(near(echo.micros()), process(choice(MessageWriter.SAME), before));
+    private Ticket ticket(Moment echo, @Nullable ProcessId previous) throws MalformedMessageException {
+        return new Ticket(near(echo.micros()), process(choice(MessageWriter.SAME), previous));
     }
 
-    private @Nullable ProcessId processOrNobody() throws MalformedMessageException {
-        int which = choice(MessageWriter.OTHER);
-        return which == MessageWriter.NOBODY ? null : process(which, null);
+    private @Nullable ProcessId optionalProcess() throws MalformedMessageException {
+        int tag = choice(MessageWriter.OTHER);
+        return tag == MessageWriter.NONE ? null : process(tag, null);
     }
 
-    private ProcessId process(int which, @Nullable ProcessId before) throws MalformedMessageException {
-        if (which == MessageWriter.SENDER) {
+    private ProcessId process(int tag, @Nullable ProcessId previous) throws MalformedMessageException {
+        if (tag == MessageWriter.SENDER) {
             return from;
         }
-        if (which == MessageWriter.SAME && before != null && !before.equals(from)) {
-            return before;
+        if (tag == MessageWriter.SAME && previous != null && !previous.equals(from)) {
+            return previous;
         }
-        if (which != MessageWriter.OTHER) {
+        if (tag != MessageWriter.OTHER) {
             throw malformed("a process is missing");
         }
         ProcessId process = process(text(ProcessId.LONGEST_NODE_ID), number(Long.MAX_VALUE));
-        if (process.equals(from) || process.equals(before)) {
+        if (process.equals(from) || process.equals(previous)) {
             throw malformed("a process id is written in full instead of as a reference");
         }
         return process;
@@ -164,13 +164,13 @@ final class MessageReader extends WireReader {
     private ProcessId process(String node, long incarnation) throws MalformedMessageException {
         try {
             return new ProcessId(node, incarnation);
-        } catch (IllegalArgumentException refused) {
-            throw malformed("a node id is invalid: " + refused.getMessage());
+        } catch (IllegalArgumentException invalid) {
+            throw malformed("a node id is invalid: " + invalid.getMessage());
         }
     }
 
     private Map<String, Long> incarnations() throws MalformedMessageException {
-        int count = count(PeerGroup.MOST_VOTERS, LEAST_BYTES_OF_AN_INCARNATION);
+        int count = count(PeerGroup.MAX_VOTERS, MIN_INCARNATION_BYTES);
         SortedMap<String, Long> incarnations = new TreeMap<>();
         for (int i = 0; i < count; i++) {
             String node = process(text(ProcessId.LONGEST_NODE_ID), 0).nodeId();

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class MessageWriter extends WireWriter {
 
     /** No process. Allowed only where the process is optional. */
-    static final int NOBODY = 0;
+    static final int NONE = 0;
 
     static final int SENDER = 1;
 
@@ -37,15 +37,15 @@ final class MessageWriter extends WireWriter {
     static final int SAME = 3;
 
     /** A larger base leaves no space for handovers in its tokens. */
-    static final long MOST_BASE = Long.MAX_VALUE / FencingToken.BLOCK;
+    static final long MAX_BASE = Long.MAX_VALUE / FencingToken.BLOCK;
 
     /** About 73 years, which does not overflow when added to a reading of a monotonic clock. */
-    static final Duration LONGEST_DURATION = Duration.ofNanos(1L << 61);
+    static final Duration MAX_DURATION = Duration.ofNanos(1L << 61);
 
     /** Longer than the longest description of a group. A longer reason is truncated. */
-    static final int LONGEST_REASON = 4_096;
+    static final int MAX_REASON_LENGTH = 4_096;
 
-    private static final String CUT = "...";
+    private static final String ELLIPSIS = "...";
 
     private final ProcessId from;
 
@@ -76,7 +76,7 @@ final class MessageWriter extends WireWriter {
         } else if (message instanceof State state) {
             state(state);
         } else if (message instanceof Refused refused) {
-            text(fitting(refused.reason()), LONGEST_REASON);
+            text(sanitize(refused.reason()), MAX_REASON_LENGTH);
         }
     }
 
@@ -104,9 +104,9 @@ final class MessageWriter extends WireWriter {
         if (state.coldVector() != null) {
             incarnations(state.coldVector());
         }
-        number(state.parts(), State.MOST_PARTS);
+        number(state.parts(), State.MAX_PARTS);
         number(state.part(), state.parts() - 1L);
-        number(state.leases().size(), State.MOST_LEASES);
+        number(state.leases().size(), State.MAX_LEASES);
         state.leases().forEach(this::knownLease);
     }
 
@@ -120,8 +120,8 @@ final class MessageWriter extends WireWriter {
 
     // ---- values
 
-    private void flags(boolean one, boolean two) {
-        octet((one ? 1 : 0) | (two ? 2 : 0));
+    private void flags(boolean firstFlag, boolean secondFlag) {
+        octet((firstFlag ? 1 : 0) | (secondFlag ? 2 : 0));
     }
 
     private void resource(Resource resource) {
@@ -135,15 +135,15 @@ final class MessageWriter extends WireWriter {
     }
 
     private void duration(Duration duration) {
-        if (duration.isNegative() || duration.compareTo(LONGEST_DURATION) > 0) {
+        if (duration.isNegative() || duration.compareTo(MAX_DURATION) > 0) {
             throw new IllegalArgumentException(
-                    "A duration to be sent must be between 0 and " + LONGEST_DURATION + ", but was " + duration + ".");
+                    "A duration to be sent must be between 0 and " + MAX_DURATION + ", but was " + duration + ".");
         }
         number(duration.toNanos(), Long.MAX_VALUE);
     }
 
     private void base(long base, long reference) {
-        if (base < 0 || base > MOST_BASE) {
+        if (base < 0 || base > MAX_BASE) {
             throw new IllegalArgumentException("The base " + base + " is out of range for a token, and cannot be sent.");
         }
         near(base, reference);
@@ -152,14 +152,14 @@ final class MessageWriter extends WireWriter {
     /**
      * Writes an optional process id.
      *
-     * @param before the process id that was written immediately before, if any
+     * @param previous the process id that was written immediately before, if any
      */
-    private void process(@Nullable ProcessId process, @Nullable ProcessId before) {
+    private void process(@Nullable ProcessId process, @Nullable ProcessId previous) {
         if (process == null) {
-            octet(NOBODY);
+            octet(NONE);
         } else if (process.equals(from)) {
             octet(SENDER);
-        } else if (process.equals(before)) {
+        } else if (process.equals(previous)) {
             octet(SAME);
         } else {
             octet(OTHER);
@@ -176,14 +176,14 @@ final class MessageWriter extends WireWriter {
         near(ticket.micros(), stamp.micros());
     }
 
-    private void ticket(Ticket ticket, Moment echo, @Nullable ProcessId before) {
+    private void ticket(Ticket ticket, Moment echo, @Nullable ProcessId previous) {
         near(ticket.micros(), echo.micros());
-        process(ticket.owner(), before);
+        process(ticket.owner(), previous);
     }
 
     /** Sorted by node id, so that the encoding is unique. */
     private void incarnations(Map<String, Long> incarnations) {
-        number(incarnations.size(), PeerGroup.MOST_VOTERS);
+        number(incarnations.size(), PeerGroup.MAX_VOTERS);
         new TreeMap<>(incarnations).forEach((node, incarnation) -> {
             text(node, ProcessId.LONGEST_NODE_ID);
             number(incarnation, Long.MAX_VALUE);
@@ -199,12 +199,12 @@ final class MessageWriter extends WireWriter {
      * A reason is human-readable and may quote arbitrary text, so it is truncated and its unpaired surrogates are
      * replaced.
      */
-    private static String fitting(String reason) {
-        String cut =
-                reason.length() <= LONGEST_REASON ? reason : reason.substring(0, LONGEST_REASON - CUT.length()) + CUT;
-        StringBuilder whole = new StringBuilder(cut.length());
-        cut.codePoints()
-                .forEach(point -> whole.appendCodePoint(Character.getType(point) == Character.SURROGATE ? '?' : point));
-        return whole.toString();
+    private static String sanitize(String reason) {
+        String truncated =
+                reason.length() <= MAX_REASON_LENGTH ? reason : reason.substring(0, MAX_REASON_LENGTH - ELLIPSIS.length()) + ELLIPSIS;
+        StringBuilder result = new StringBuilder(truncated.length());
+        truncated.codePoints()
+                .forEach(point -> result.appendCodePoint(Character.getType(point) == Character.SURROGATE ? '?' : point));
+        return result.toString();
     }
 }

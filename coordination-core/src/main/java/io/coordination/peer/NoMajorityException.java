@@ -22,16 +22,16 @@ public final class NoMajorityException extends CoordinationException {
      * @param refusals the reasons given by the voters that reject this process, by voter
      */
     static NoMajorityException tooFew(
-            Resource resource, List<String> answered, List<String> silent, int quorum, Map<String, String> refusals) {
-        String message = answered.size() + " of " + (answered.size() + silent.size()) + " voters answered for "
+            Resource resource, List<String> answered, List<String> unresponsive, int quorum, Map<String, String> refusals) {
+        String message = answered.size() + " of " + (answered.size() + unresponsive.size()) + " voters answered for "
                 + resource + " and " + quorum + " are needed.";
-        List<String> unheard =
-                silent.stream().filter(voter -> !refusals.containsKey(voter)).toList();
-        if (!unheard.isEmpty()) {
-            message += " No response from: " + unheard + ". Check that they are running and reachable; the io.coordination.channel log shows the" + " state of the links.";
+        List<String> unreachable =
+                unresponsive.stream().filter(voter -> !refusals.containsKey(voter)).toList();
+        if (!unreachable.isEmpty()) {
+            message += " No response from: " + unreachable + ". Check that they are running and reachable; the io.coordination.channel log shows the" + " state of the links.";
         }
         return new NoMajorityException(refusals.entrySet().stream()
-                .filter(refusal -> silent.contains(refusal.getKey()))
+                .filter(refusal -> unresponsive.contains(refusal.getKey()))
                 .map(refusal -> " " + refusal.getValue())
                 .collect(Collectors.joining("", message, "")));
     }

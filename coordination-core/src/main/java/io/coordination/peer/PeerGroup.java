@@ -17,18 +17,18 @@ import java.util.TreeSet;
 public record PeerGroup(
         List<String> voters, Duration longestGrant, Duration maxClockDifference, boolean workersMayAsk) {
 
-    static final int MOST_VOTERS = 15;
+    static final int MAX_VOTERS = 15;
 
     /** Keeps durations far below the range of nanoseconds, even after they are multiplied by a margin. */
-    private static final Duration LONGEST = Duration.ofDays(1);
+    private static final Duration MAX_DURATION = Duration.ofDays(1);
 
     public PeerGroup {
         voters = List.copyOf(new TreeSet<>(Objects.requireNonNull(voters, "voters")));
-        if (voters.isEmpty() || voters.size() > MOST_VOTERS) {
-            throw new IllegalArgumentException("There must be 1 to " + MOST_VOTERS + " voters, but there were " + voters.size() + ". List 3 or 5 instances in coordination.peers.members; others can be workers.");
+        if (voters.isEmpty() || voters.size() > MAX_VOTERS) {
+            throw new IllegalArgumentException("There must be 1 to " + MAX_VOTERS + " voters, but there were " + voters.size() + ". List 3 or 5 instances in coordination.peers.members; others can be workers.");
         }
-        requireLength("longestGrant", longestGrant);
-        requireLength("maxClockDifference", maxClockDifference);
+        requireValidDuration("longestGrant", longestGrant);
+        requireValidDuration("maxClockDifference", maxClockDifference);
     }
 
     /** {@return the size of a majority} */
@@ -39,7 +39,7 @@ public record PeerGroup(
     /**
      * Returns the number of rejections that rules out a majority. Any set of this many voters overlaps every majority.
      */
-    int blocking() {
+    int blockingSize() {
         return voters.size() - quorum() + 1;
     }
 
@@ -66,10 +66,10 @@ public record PeerGroup(
                 + (workersMayAsk ? ", workers may ask" : ", workers may not ask");
     }
 
-    private static void requireLength(String what, Duration value) {
-        if (Objects.requireNonNull(value, what).isNegative() || value.isZero() || value.compareTo(LONGEST) > 0) {
+    private static void requireValidDuration(String name, Duration value) {
+        if (Objects.requireNonNull(value, name).isNegative() || value.isZero() || value.compareTo(MAX_DURATION) > 0) {
             throw new IllegalArgumentException(
-                    what + " must be positive and at most " + LONGEST.toHours() + " hours, but was " + value + ".");
+                    name + " must be positive and at most " + MAX_DURATION.toHours() + " hours, but was " + value + ".");
         }
     }
 }

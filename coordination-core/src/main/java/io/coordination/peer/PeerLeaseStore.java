@@ -56,20 +56,20 @@ public final class PeerLeaseStore implements LeaseStore, WakeUps, AutoCloseable 
     private final EffectQueue effects = new EffectQueue();
     private boolean closed;
 
-    PeerLeaseStore(PeerLeaseStoreBuilder from) {
-        this.self = from.self;
-        this.group = from.group;
+    PeerLeaseStore(PeerLeaseStoreBuilder builder) {
+        this.self = builder.self;
+        this.group = builder.group;
         this.fingerprint = group.fingerprint();
-        this.time = from.time;
-        this.alarm = new Alarm(from.scheduler, this::ring);
-        this.network = from.network;
+        this.time = builder.time;
+        this.alarm = new Alarm(builder.scheduler, this::onAlarm);
+        this.network = builder.network;
 
-        Membership member = Membership.of(self, group, from.times, this::send);
+        Membership member = Membership.of(self, group, builder.times, this::send);
         this.node = new PeerNode(
                 member,
-                from.clock,
-                from.way(),
-                ceiling(from.tokenCeiling),
+                builder.clock,
+                builder.recoveryMode(),
+                ceiling(builder.tokenCeiling),
                 resource -> effects.add(() -> listeners.forEach(listener -> listener.accept(resource))),
                 time.now());
     }
@@ -177,8 +177,8 @@ public final class PeerLeaseStore implements LeaseStore, WakeUps, AutoCloseable 
                 return false;
             }
             step.accept(time.now());
-            for (Envelope own = toSelf.poll(); own != null; own = toSelf.poll()) {
-                node.receive(own, time.now());
+            for (Envelope local = toSelf.poll(); local != null; local = toSelf.poll()) {
+                node.receive(local, time.now());
             }
             due = node.due();
         } finally {
@@ -189,15 +189,15 @@ public final class PeerLeaseStore implements LeaseStore, WakeUps, AutoCloseable 
         return true;
     }
 
-    private long ring() {
+    private long onAlarm() {
         step(node::tick);
         return Alarm.NEVER;
     }
 
-    private <T> T locked(Supplier<T> look) {
+    private <T> T locked(Supplier<T> query) {
         lock.lock();
         try {
-            return look.get();
+            return query.get();
         } finally {
             lock.unlock();
         }
@@ -228,18 +228,18 @@ public final class PeerLeaseStore implements LeaseStore, WakeUps, AutoCloseable 
      * The ceiling is raised in small steps, because a restart must not raise the bases by more than the allowed clock
      * difference.
      */
-    private Ceiling ceiling(@Nullable TokenCeiling kept) {
-        if (kept == null) {
+    private Ceiling ceiling(@Nullable TokenCeiling tokenCeiling) {
+        if (tokenCeiling == null) {
             return Ceiling.none();
         }
-        long ahead = Math.max(2, group.maxClockDifference().toNanos() / 4_000);
-        return new Ceiling(kept.stored(), ahead, bound -> effects.add(() -> raise(kept, bound)));
+        long headroom = Math.max(2, group.maxClockDifference().toNanos() / 4_000);
+        return new Ceiling(tokenCeiling.stored(), headroom, bound -> effects.add(() -> raise(tokenCeiling, bound)));
     }
 
-    private void raise(TokenCeiling kept, long bound) {
+    private void raise(TokenCeiling tokenCeiling, long bound) {
         CompletionStage<?> stored;
         try {
-            stored = kept.raise(bound);
+            stored = tokenCeiling.raise(bound);
         } catch (RuntimeException failure) {
             stored = CompletableFuture.failedFuture(failure);
         }

@@ -43,7 +43,7 @@ public final class PeerLeaseStoreBuilder {
      */
     public PeerLeaseStoreBuilder(
             ProcessId self, PeerGroup group, TimeSource time, Scheduler scheduler, Consumer<? super Envelope> network) {
-        this(takingAll(Objects.requireNonNull(network, "network")), self, group, time, scheduler);
+        this(alwaysAccepting(Objects.requireNonNull(network, "network")), self, group, time, scheduler);
     }
 
     private PeerLeaseStoreBuilder(
@@ -56,7 +56,7 @@ public final class PeerLeaseStoreBuilder {
         this.times = PeerTimes.of(group);
     }
 
-    private static Predicate<Envelope> takingAll(Consumer<? super Envelope> network) {
+    private static Predicate<Envelope> alwaysAccepting(Consumer<? super Envelope> network) {
         return envelope -> {
             network.accept(envelope);
             return true;
@@ -133,11 +133,11 @@ public final class PeerLeaseStoreBuilder {
         return store;
     }
 
-    Recovery.Way way() {
+    Recovery.Mode recoveryMode() {
         if (!previousVoters.isEmpty() && !previousVoters.equals(group.voters())) {
-            return Recovery.wayAfterChange();
+            return Recovery.modeAfterVoterChange();
         }
-        return fresh ? Recovery.Way.FRESH : Recovery.Way.READ_OR_WAIT;
+        return fresh ? Recovery.Mode.FRESH : Recovery.Mode.READ_OR_WAIT;
     }
 
     /**
@@ -148,12 +148,12 @@ public final class PeerLeaseStoreBuilder {
         if (previous.isEmpty()) {
             return;
         }
-        TreeSet<String> come = new TreeSet<>(group.voters());
-        come.removeAll(previous);
-        TreeSet<String> gone = new TreeSet<>(previous);
-        gone.removeAll(group.voters());
-        if (come.size() + gone.size() > 1) {
-            throw new IllegalArgumentException("The voters must change one at a time, but the change from " + new TreeSet<>(previous) + " to " + group.voters() + " adds " + come.size() + " " + come + " and removes " + gone.size() + " " + gone + ". Roll out one change after another, each to all instances; or stop all instances for " + group.longestGrant() + " and leave coordination.peers.previous-members empty.");
+        TreeSet<String> added = new TreeSet<>(group.voters());
+        added.removeAll(previous);
+        TreeSet<String> removed = new TreeSet<>(previous);
+        removed.removeAll(group.voters());
+        if (added.size() + removed.size() > 1) {
+            throw new IllegalArgumentException("The voters must change one at a time, but the change from " + new TreeSet<>(previous) + " to " + group.voters() + " adds " + added.size() + " " + added + " and removes " + removed.size() + " " + removed + ". Roll out one change after another, each to all instances; or stop all instances for " + group.longestGrant() + " and leave coordination.peers.previous-members empty.");
         }
     }
 }

@@ -131,9 +131,9 @@ public sealed interface PeerMessage {
             List<KnownLease> leases)
             implements PeerMessage {
 
-        static final int MOST_PARTS = 50_000;
-        static final int MOST_LEASES = 500;
-        static final int LEAST_BYTES_OF_A_LEASE = 9;
+        static final int MAX_PARTS = 50_000;
+        static final int MAX_LEASES = 500;
+        static final int MIN_LEASE_BYTES = 9;
     }
 
     /**

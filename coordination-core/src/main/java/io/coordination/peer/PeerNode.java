@@ -36,26 +36,26 @@ final class PeerNode {
     /** A newer process with this node id, if one exists. This process then stops sending messages. */
     private @Nullable ProcessId successor;
 
-    private Moment lastLook;
+    private Moment lastReading;
 
     /**
      * The total time for which the monotonic clock was stopped while the machine was suspended. It is added to all
      * readings.
      */
-    private long missed;
+    private long suspendedNanos;
 
     PeerNode(
             Membership member,
             HybridClock clock,
-            Recovery.Way way,
+            Recovery.Mode way,
             Ceiling ceiling,
             Consumer<Resource> hints,
             Moment now) {
         this.member = member;
         this.fingerprint = member.group().fingerprint();
         this.ceiling = ceiling;
-        this.lastLook = now;
-        this.requester = new Requester(new Requests(member, clock, this::whyNotAsking, hints));
+        this.lastReading = now;
+        this.requester = new Requester(new Requests(member, clock, this::requestBlockReason, hints));
         if (member.group().isVoter(member.node())) {
             this.voter = voter(way, now);
         }
@@ -64,17 +64,17 @@ final class PeerNode {
     // ---- calls from the lock manager
 
     void acquire(LeaseRequest request, Consumer<? super AcquireAnswer> reply, Moment clocks) {
-        Moment now = watch(clocks);
+        Moment now = correctForSuspension(clocks);
         if (successor != null) {
-            String why = String.valueOf(whyNotAsking());
-            reply.accept(new AcquireAnswer.Unknown(NoMajorityException.mayNotAsk(request.resource(), why)));
+            String reason = String.valueOf(requestBlockReason());
+            reply.accept(new AcquireAnswer.Unknown(NoMajorityException.mayNotAsk(request.resource(), reason)));
         } else {
-            requester.acquire(request, answer -> reply.accept(onItsClock(answer)), now);
+            requester.acquire(request, answer -> reply.accept(toCallerClock(answer)), now);
         }
     }
 
     void renew(LeaseRequest request, Consumer<? super RenewAnswer> reply, Moment clocks) {
-        requester.renew(request, answer -> reply.accept(onItsClock(answer)), watch(clocks));
+        requester.renew(request, answer -> reply.accept(toCallerClock(answer)), correctForSuspension(clocks));
     }
 
     /**
@@ -84,23 +84,23 @@ final class PeerNode {
      * @param reply runs when the wait for {@link Confirmations} ends
      */
     void release(Resource resource, Ticket ticket, @Nullable String next, Runnable reply, Moment clocks) {
-        requester.release(resource, ticket, next, reply, watch(clocks));
+        requester.release(resource, ticket, next, reply, correctForSuspension(clocks));
     }
 
     boolean seemsFree(Resource resource, Moment clocks) {
         VoterRecord record = voter == null ? null : voter.record(resource);
-        return record == null || record.isUnused(clocks.nanos() + missed);
+        return record == null || record.isUnused(clocks.nanos() + suspendedNanos);
     }
 
     // ---- from other processes
 
     void receive(Envelope envelope, Moment clocks) {
-        Moment now = watch(clocks);
+        Moment now = correctForSuspension(clocks);
         ProcessId from = envelope.from();
         PeerMessage message = envelope.message();
-        boolean isForAnother = envelope.incarnation() != Envelope.ANY
+        boolean isForAnotherProcess = envelope.incarnation() != Envelope.ANY
                 && envelope.incarnation() != member.self().incarnation();
-        if (successor != null || isForAnother) {
+        if (successor != null || isForAnotherProcess) {
             return;
         }
         if (message instanceof Refused refused) {
@@ -120,30 +120,30 @@ final class PeerNode {
             return;
         }
         // A voter confirms a Free even for a process whose requests it rejects
-        if ((message instanceof OfVoter heard && !heard.confirmsFree()) || message instanceof State) {
+        if ((message instanceof OfVoter response && !response.confirmsFree()) || message instanceof State) {
             requester.requests.refusals.remove(from.nodeId());
         }
         if (message instanceof OfVoter answer) {
             if (member.group().isVoter(from.nodeId())) {
-                requester.answered(from, answer, now);
-                learnOfSelf(now);
+                requester.onResponse(from, answer, now);
+                checkForSuccessor(now);
             }
         } else if (voter != null) {
             if (message instanceof Ask ask) {
-                voter.asked(from, ask, now);
+                voter.onAcquire(from, ask, now);
             } else if (message instanceof Free free) {
-                voter.freed(from, free, now);
+                voter.onFree(from, free, now);
             } else if (message instanceof Read read && member.group().isVoter(from.nodeId())) {
                 voter.read(from, read, now);
             } else if (message instanceof State state) {
-                voter.told(from, state, now);
-                learnOfSelf(now);
+                voter.onState(from, state, now);
+                checkForSuccessor(now);
             }
         }
     }
 
     void tick(Moment clocks) {
-        Moment now = watch(clocks);
+        Moment now = correctForSuspension(clocks);
         if (voter != null && successor == null) {
             voter.tick(now);
         }
@@ -154,20 +154,20 @@ final class PeerNode {
 
     void ceilingRaised(long bound, Moment clocks) {
         ceiling.raised(bound);
-        ceilingTried(clocks);
+        onCeilingAttempt(clocks);
     }
 
     /** Records a failure. Returns whether the previous attempt had succeeded. */
     boolean ceilingFailed(String reason, Moment clocks) {
-        boolean isNews = ceiling.failed(reason);
-        ceilingTried(clocks);
-        return isNews;
+        boolean isFirstFailure = ceiling.failed(reason);
+        onCeilingAttempt(clocks);
+        return isFirstFailure;
     }
 
-    private void ceilingTried(Moment clocks) {
-        Moment now = watch(clocks);
+    private void onCeilingAttempt(Moment clocks) {
+        Moment now = correctForSuspension(clocks);
         if (voter != null && successor == null) {
-            voter.ceilingTried(now);
+            voter.onCeilingWriteCompleted(now);
         }
     }
 
@@ -176,19 +176,19 @@ final class PeerNode {
     long due() {
         long requested = requester.due();
         long due = voter == null || successor != null ? requested : Math.min(requested, voter.due());
-        return due == Timers.NEVER ? due : due - missed;
+        return due == Timers.NEVER ? due : due - suspendedNanos;
     }
 
     /** Returns a reading of the clocks, corrected for the time during which the machine was suspended. */
-    Moment here(Moment clocks) {
-        return missed == 0 ? clocks : new Moment(clocks.nanos() + missed, clocks.micros());
+    Moment corrected(Moment clocks) {
+        return suspendedNanos == 0 ? clocks : new Moment(clocks.nanos() + suspendedNanos, clocks.micros());
     }
 
     PeerState state() {
         if (successor != null) {
             return PeerState.SUPERSEDED;
         }
-        return isIn() ? PeerState.READY : PeerState.RECOVERING;
+        return isRecovered() ? PeerState.READY : PeerState.RECOVERING;
     }
 
     Map<String, String> refusals() {
@@ -196,8 +196,8 @@ final class PeerNode {
     }
 
     /** Returns whether this process's vote counts, or true if it is not a voter. */
-    boolean isIn() {
-        return voter == null || voter.isIn();
+    boolean isRecovered() {
+        return voter == null || voter.isVoting();
     }
 
     Requester requester() {
@@ -211,17 +211,17 @@ final class PeerNode {
 
     // ---- steps
 
-    private Voter voter(Recovery.Way way, Moment now) {
+    private Voter voter(Recovery.Mode way, Moment now) {
         long floor = voter == null ? ceiling.floor() : Math.max(ceiling.floor(), voter.highestFloor());
         return new Voter(member, new Recovery(member, way, now), ceiling, floor, now);
     }
 
-    private @Nullable String whyNotAsking() {
+    private @Nullable String requestBlockReason() {
         if (successor != null) {
             return "a newer process of " + member.node() + " was detected, with incarnation " + successor.incarnation() + "; this process has " + member.self().incarnation() + ". Stop one of them, or give them different values for coordination.node-id.";
         }
         // A cold start relies on processes making no requests while their own voter is still recovering
-        return isIn()
+        return isRecovered()
                 ? null
                 : "it has just started. It can acquire locks once it has read the state of the other" + " voters, or has waited until all its earlier votes have expired.";
     }
@@ -235,27 +235,27 @@ final class PeerNode {
         }
     }
 
-    private void learnOfSelf(Moment now) {
+    private void checkForSuccessor(Moment now) {
         if (member.known().of(member.node()) > member.self().incarnation()) {
             learn(new ProcessId(member.node(), member.known().of(member.node())), now);
         }
     }
 
-    private AcquireAnswer onItsClock(AcquireAnswer answer) {
+    private AcquireAnswer toCallerClock(AcquireAnswer answer) {
         return answer instanceof AcquireAnswer.Granted granted
                 ? new AcquireAnswer.Granted(
-                        granted.tokenBase(), onItsClock(granted.countsFrom()), granted.othersMayWait())
+                        granted.tokenBase(), toCallerClock(granted.countsFrom()), granted.othersMayWait())
                 : answer;
     }
 
-    private RenewAnswer onItsClock(RenewAnswer answer) {
+    private RenewAnswer toCallerClock(RenewAnswer answer) {
         return answer instanceof RenewAnswer.Renewed renewed
-                ? new RenewAnswer.Renewed(onItsClock(renewed.countsFrom()), renewed.othersMayWait())
+                ? new RenewAnswer.Renewed(toCallerClock(renewed.countsFrom()), renewed.othersMayWait())
                 : answer;
     }
 
-    private Moment onItsClock(Moment here) {
-        return missed == 0 ? here : new Moment(here.nanos() - missed, here.micros());
+    private Moment toCallerClock(Moment corrected) {
+        return suspendedNanos == 0 ? corrected : new Moment(corrected.nanos() - suspendedNanos, corrected.micros());
     }
 
     /**
@@ -263,21 +263,21 @@ final class PeerNode {
      * state, and this process may have lost grants, leases and messages. The clock then continues from where it would
      * have been, so that no stamp is reused.
      */
-    private Moment watch(Moment clocks) {
-        Moment now = here(clocks);
-        long passed = now.nanos() - lastLook.nanos();
-        long away = (now.micros() - lastLook.micros()) * NANOS_PER_MICRO - passed;
-        lastLook = now;
+    private Moment correctForSuspension(Moment clocks) {
+        Moment now = corrected(clocks);
+        long elapsed = now.nanos() - lastReading.nanos();
+        long drift = (now.micros() - lastReading.micros()) * NANOS_PER_MICRO - elapsed;
+        lastReading = now;
         // The two clocks may run at different rates.
-        if (away - passed / 50 <= member.times().clockDifference()) {
+        if (drift - elapsed / 50 <= member.times().clockDifference()) {
             return now;
         }
-        missed += away + away / 50;
-        now = here(clocks);
-        lastLook = now;
+        suspendedNanos += drift + drift / 50;
+        now = corrected(clocks);
+        lastReading = now;
         requester.disownAll(now);
         if (voter != null) {
-            voter = voter(Recovery.Way.WAIT, now);
+            voter = voter(Recovery.Mode.WAIT, now);
         }
         return now;
     }

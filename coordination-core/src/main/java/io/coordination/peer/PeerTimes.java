@@ -10,7 +10,7 @@ import java.time.Duration;
  * @param margin how long before the end of its lease a claim ends
  * @param retry the delay before an ASK without a response is retried; it doubles, up to four times this value
  * @param reservation how long a free lease is reserved for a process whose base is behind, or for a named successor
- * @param keep how long a voter retains the record of an unused resource
+ * @param recordRetention how long a voter retains the record of an unused resource
  */
 record PeerTimes(
         long longestGrant,
@@ -19,9 +19,9 @@ record PeerTimes(
         long margin,
         long retry,
         long reservation,
-        long keep) {
+        long recordRetention) {
 
-    static final int MOST_BACK_OFF = 4;
+    static final int MAX_BACKOFF_FACTOR = 4;
 
     /** Clock rates differ by at most 1%: {@code (1 + 0.01) / (1 - 0.01)}, rounded up. */
     private static final long EXCLUSION_PER_MILLE = 1_021;

@@ -13,19 +13,19 @@ final class QueueEntry {
     final long lease;
 
     /** The time on the voter's monotonic clock at which this entry expires, unless the waiter sends another request. */
-    final long diesAt;
+    final long expiresAt;
 
-    boolean told;
+    boolean notified;
 
     /** Whether the lease has already been reserved once for this waiter while its base was behind. */
     boolean reservedOnce;
 
-    QueueEntry(ProcessId owner, PeerMessage.Ask ask, long diesAt) {
+    QueueEntry(ProcessId owner, PeerMessage.Ask ask, long expiresAt) {
         this.owner = owner;
         this.ticket = ask.ticket();
         this.stamp = ask.stamp();
         this.base = ask.base();
         this.lease = ask.lease().toNanos();
-        this.diesAt = diesAt;
+        this.expiresAt = expiresAt;
     }
 }

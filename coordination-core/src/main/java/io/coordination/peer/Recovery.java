@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class Recovery {
 
     /** The ways in which a voter that has lost its state may recover. */
-    enum Way {
+    enum Mode {
         /** By reading, or by waiting. */
         READ_OR_WAIT,
         /** By waiting only. The list of voters has changed, and the voters of the former list are not queried. */
@@ -34,41 +34,41 @@ final class Recovery {
     }
 
     final Membership member;
-    private final Way way;
+    private final Mode mode;
     private final Moment startedAt;
 
-    private final Map<String, Answer> answers = new TreeMap<>();
-    private boolean in;
+    private final Map<String, VoterResponse> responses = new TreeMap<>();
+    private boolean recovered;
     private @Nullable Map<String, Long> coldVector;
     private long attempt;
     private long nextRead;
 
-    Recovery(Membership member, Way way, Moment now) {
+    Recovery(Membership member, Mode mode, Moment now) {
         this.member = member;
-        this.way = way;
+        this.mode = mode;
         this.startedAt = now;
         this.nextRead = now.nanos();
         member.known().learn(member.node(), member.self().incarnation());
     }
 
-    void told(ProcessId from, State state, Moment now) {
+    void onState(ProcessId from, State state, Moment now) {
         if (!member.group().isVoter(from.nodeId())
                 || from.nodeId().equals(member.node())
                 || state.attempt() != attempt) {
             return;
         }
-        Answer answer = answers.get(from.nodeId());
-        if (answer == null || answer.incarnation != from.incarnation() || answer.attempt != state.attempt()) {
-            answer = new Answer(from.incarnation(), state);
-            answers.put(from.nodeId(), answer);
+        VoterResponse response = responses.get(from.nodeId());
+        if (response == null || response.incarnation != from.incarnation() || response.attempt != state.attempt()) {
+            response = new VoterResponse(from.incarnation(), state);
+            responses.put(from.nodeId(), response);
         }
-        answer.add(state, now);
+        response.add(state, now);
         endIfPossible(now);
     }
 
     void tick(Moment now) {
         endIfPossible(now);
-        if (!in && nextRead <= now.nanos() && way != Way.WAIT) {
+        if (!recovered && nextRead <= now.nanos() && mode != Mode.WAIT) {
             nextRead = now.nanos() + member.times().retry();
             attempt++;
             for (String voter : member.group().voters()) {
@@ -79,13 +79,13 @@ final class Recovery {
         }
     }
 
-    boolean isIn() {
-        return in;
+    boolean isRecovered() {
+        return recovered;
     }
 
     long due() {
-        long byTime = startedAt.nanos() + member.times().quarantine();
-        return way == Way.WAIT ? byTime : Math.min(byTime, nextRead);
+        long quarantineEnd = startedAt.nanos() + member.times().quarantine();
+        return mode == Mode.WAIT ? quarantineEnd : Math.min(quarantineEnd, nextRead);
     }
 
     @Nullable
@@ -97,34 +97,34 @@ final class Recovery {
     long floor(Moment now) {
         // After waiting, a voter relies on the clocks: no lost base is above its wall clock
         long floor = now.micros();
-        for (Answer answer : adoptable()) {
-            floor = Math.max(floor, answer.standing.floor());
+        for (VoterResponse response : adoptable()) {
+            floor = Math.max(floor, response.standing.floor());
         }
         return floor;
     }
 
     void adopt(ObjLongConsumer<KnownLease> lease) {
-        for (Answer answer : adoptable()) {
-            member.known().learn(answer.standing.incarnations());
-            answer.leases.forEach((known, until) -> lease.accept(known, until));
+        for (VoterResponse response : adoptable()) {
+            member.known().learn(response.standing.incarnations());
+            response.leases.forEach((known, until) -> lease.accept(known, until));
         }
     }
 
     // ---- rules
 
     /** The voters of a new list do not know what the voters of the former list have granted. */
-    static Way wayAfterChange() {
-        return Way.WAIT;
+    static Mode modeAfterVoterChange() {
+        return Mode.WAIT;
     }
 
     /**
      * If another response shows that the sender has since been replaced, this response may lack what the successor
      * knows.
      */
-    boolean isVoid(String node, Answer answer) {
-        return answers.values().stream()
+    boolean isSuperseded(String node, VoterResponse response) {
+        return responses.values().stream()
                 .anyMatch(
-                        other -> other.standing.incarnations().getOrDefault(node, Long.MIN_VALUE) > answer.incarnation);
+                        other -> other.standing.incarnations().getOrDefault(node, Long.MIN_VALUE) > response.incarnation);
     }
 
     /**
@@ -132,51 +132,51 @@ final class Recovery {
      */
     boolean isColdStart(Moment now) {
         // Workers may hold leases that no voter remembers. A base from a clock that runs ahead may be above this clock.
-        if (way != Way.FRESH
+        if (mode != Mode.FRESH
                 || member.group().workersMayAsk()
                 || now.nanos() - startedAt.nanos() < member.times().clockDifference()
-                || answers.size() < member.group().voters().size() - 1) {
+                || responses.size() < member.group().voters().size() - 1) {
             return false;
         }
         Map<String, Long> vector = vector();
-        return answers.values().stream()
-                .allMatch(answer -> answer.isComplete()
-                        && (answer.recovering || answer.coldVector != null && answer.coldVector.equals(vector)));
+        return responses.values().stream()
+                .allMatch(response -> response.isComplete()
+                        && (response.recovering || response.coldVector != null && response.coldVector.equals(vector)));
     }
 
     // ---- steps
 
     private void endIfPossible(Moment now) {
-        if (in) {
+        if (recovered) {
             return;
         }
-        answers.entrySet().removeIf(entry -> isVoid(entry.getKey(), entry.getValue()));
+        responses.entrySet().removeIf(entry -> isSuperseded(entry.getKey(), entry.getValue()));
         // This many responses include a voter from every quorum that this voter was part of
-        if (way != Way.WAIT && adoptable().size() >= member.group().blocking()) {
-            in = true;
+        if (mode != Mode.WAIT && adoptable().size() >= member.group().blockingSize()) {
+            recovered = true;
         } else if (isColdStart(now)) {
-            in = true;
+            recovered = true;
             coldVector = vector();
         } else if (now.nanos() - startedAt.nanos() >= member.times().quarantine()) {
-            in = true;
+            recovered = true;
         }
     }
 
-    private List<Answer> adoptable() {
-        return answers.values().stream()
-                .filter(answer -> answer.isComplete() && !answer.recovering)
+    private List<VoterResponse> adoptable() {
+        return responses.values().stream()
+                .filter(response -> response.isComplete() && !response.recovering)
                 .toList();
     }
 
     private Map<String, Long> vector() {
         Map<String, Long> vector = new TreeMap<>();
         vector.put(member.node(), member.self().incarnation());
-        answers.forEach((node, answer) -> vector.put(node, answer.incarnation));
+        responses.forEach((node, response) -> vector.put(node, response.incarnation));
         return vector;
     }
 
     /** The response of one other voter, which may still be incomplete. */
-    static final class Answer {
+    static final class VoterResponse {
 
         final long incarnation;
         final long attempt;
@@ -190,7 +190,7 @@ final class Recovery {
         private final boolean[] parts;
         private int missing;
 
-        Answer(long incarnation, State state) {
+        VoterResponse(long incarnation, State state) {
             this.incarnation = incarnation;
             this.attempt = state.attempt();
             this.recovering = state.recovering();

@@ -61,7 +61,7 @@ final class Replies {
             return Timers.NEVER;
         }
         long retry = claim.times().retry();
-        return calledAt + (acquire != null && isBlocked() ? retry : PeerTimes.MOST_BACK_OFF * retry);
+        return calledAt + (acquire != null && isBlocked() ? retry : PeerTimes.MAX_BACKOFF_FACTOR * retry);
     }
 
     void decide(Moment now) {
@@ -91,23 +91,23 @@ final class Replies {
                 && ((isBehindEarlier && isBlockedByOneHolder())
                         || waited >= claim.times().retry())) {
             busy(now);
-        } else if (waited >= PeerTimes.MOST_BACK_OFF * claim.times().retry()) {
+        } else if (waited >= PeerTimes.MAX_BACKOFF_FACTOR * claim.times().retry()) {
             if (claim.votes.count(vote -> vote.answered) >= claim.quorum()) {
                 busy(now);
             } else {
-                answer(new AcquireAnswer.Unknown(notEnough(vote -> vote.answered)));
+                answer(new AcquireAnswer.Unknown(noMajority(vote -> vote.answered)));
             }
         }
     }
 
     private void decideRenewal(Moment now) {
         Moment from = claim.countsFrom;
-        long asked = claim.renewStamp;
-        if (from != null && from.nanos() >= asked) {
+        long renewalStamp = claim.renewStamp;
+        if (from != null && from.nanos() >= renewalStamp) {
             renewed(new RenewAnswer.Renewed(from, othersWait()));
         } else if (now.nanos() - calledAt
-                >= PeerTimes.MOST_BACK_OFF * claim.times().retry()) {
-            renewed(new RenewAnswer.Unknown(notEnough(vote -> vote.echo != null && vote.echo.nanos() >= asked)));
+                >= PeerTimes.MAX_BACKOFF_FACTOR * claim.times().retry()) {
+            renewed(new RenewAnswer.Unknown(noMajority(vote -> vote.echo != null && vote.echo.nanos() >= renewalStamp)));
         }
     }
 
@@ -119,18 +119,18 @@ final class Replies {
                 .sorted()
                 .toArray();
         int missing = Math.max(1, claim.quorum() - claim.votes.count(claim::counts));
-        long at = freeAt.length == 0 ? now.nanos() : freeAt[Math.min(missing, freeAt.length) - 1];
+        long retryAt = freeAt.length == 0 ? now.nanos() : freeAt[Math.min(missing, freeAt.length) - 1];
         String holder = claim.votes.stream()
                 .filter(vote -> vote.queued && vote.holder != null)
                 .findFirst()
                 .map(vote -> String.valueOf(vote.holder))
                 .orElse(null);
-        answer(new AcquireAnswer.Busy(Duration.ofNanos(Math.max(0, at - now.nanos())), holder));
+        answer(new AcquireAnswer.Busy(Duration.ofNanos(Math.max(0, retryAt - now.nanos())), holder));
     }
 
-    private NoMajorityException notEnough(Predicate<Vote> answered) {
+    private NoMajorityException noMajority(Predicate<Vote> answered) {
         Requests requests = claim.requests;
-        String reason = requests.whyNotAsking.get();
+        String reason = requests.blockedReason.get();
         if (reason != null) {
             return NoMajorityException.mayNotAsk(claim.resource, reason);
         }
@@ -138,20 +138,20 @@ final class Replies {
                 claim.resource, voters(answered), voters(answered.negate()), claim.quorum(), requests.refusals);
     }
 
-    private List<String> voters(Predicate<Vote> which) {
-        return claim.votes.stream().filter(which).map(vote -> vote.voter).toList();
+    private List<String> voters(Predicate<Vote> filter) {
+        return claim.votes.stream().filter(filter).map(vote -> vote.voter).toList();
     }
 
     private boolean isBlocked() {
         return claim.votes.count(vote -> vote.queued)
-                >= claim.requests.member.group().blocking();
+                >= claim.requests.member.group().blockingSize();
     }
 
     /** Voters that name different holders may each lack the {@code Free} of a holder whose release a majority has confirmed. */
     private boolean isBlockedByOneHolder() {
-        int blocking = claim.requests.member.group().blocking();
-        for (Vote one : claim.votes) {
-            ProcessId holder = one.holder;
+        int blocking = claim.requests.member.group().blockingSize();
+        for (Vote candidate : claim.votes) {
+            ProcessId holder = candidate.holder;
             if (holder != null && claim.votes.count(vote -> vote.queued && holder.equals(vote.holder)) >= blocking) {
                 return true;
             }

@@ -38,13 +38,13 @@ final class Requester {
     void acquire(LeaseRequest request, Consumer<? super AcquireAnswer> reply, Moment now) {
         Claim claim = claims.get(request.resource());
         if (claim != null) {
-            claim.check(now);
+            claim.expireIfDue(now);
             if (claim.disowned && claim.ticket.equals(request.ticket())) {
                 // The manager is requesting the lease again, so it is not using it
                 claim.release(null, now);
             }
         }
-        if (claim == null || claim.over) {
+        if (claim == null || claim.ended) {
             claim = new Claim(requests, this::forget, request, now);
             claims.put(request.resource(), claim);
         } else if (!claim.ticket.equals(request.ticket())) {
@@ -62,7 +62,7 @@ final class Requester {
             reply.accept(new RenewAnswer.NotHeld());
         } else {
             claim.renew(reply, now);
-            timers.set(request.resource(), claim.over ? Timers.NEVER : claim.due());
+            timers.set(request.resource(), claim.ended ? Timers.NEVER : claim.due());
         }
     }
 
@@ -76,32 +76,32 @@ final class Requester {
 
     // ---- responses from the voters
 
-    void answered(ProcessId from, OfVoter answer, Moment now) {
-        confirmations.answered(from, answer);
-        requests.member.known().learn(answer.standing().incarnations());
-        requests.clock.observe(answer.standing().floor());
-        Claim claim = claims.get(answer.resource());
+    void onResponse(ProcessId from, OfVoter response, Moment now) {
+        confirmations.answered(from, response);
+        requests.member.known().learn(response.standing().incarnations());
+        requests.clock.observe(response.standing().floor());
+        Claim claim = claims.get(response.resource());
         if (claim == null) {
-            if (answer instanceof Grant || answer instanceof Wanted) {
-                requests.send(from.nodeId(), new Free(answer.resource(), requests.stamp(now), null));
+            if (response instanceof Grant || response instanceof Wanted) {
+                requests.send(from.nodeId(), new Free(response.resource(), requests.stamp(now), null));
             }
             return;
         }
         Vote vote = claim.votes.of(from.nodeId());
-        claim.check(now);
-        if (claim.over) {
+        claim.expireIfDue(now);
+        if (claim.ended) {
             return;
         }
-        if (answer instanceof Grant grant) {
+        if (response instanceof Grant grant) {
             claim.granted(vote, from.incarnation(), grant, now);
-        } else if (answer instanceof Queued queued) {
+        } else if (response instanceof Queued queued) {
             claim.queued(vote, queued, now);
-        } else if (answer instanceof Stale stale) {
+        } else if (response instanceof Stale stale) {
             claim.stale(vote, stale, now);
-        } else if (answer instanceof Wanted wanted) {
+        } else if (response instanceof Wanted wanted) {
             claim.wanted(vote, wanted, now);
         }
-        timers.set(answer.resource(), claim.over ? Timers.NEVER : claim.due());
+        timers.set(response.resource(), claim.ended ? Timers.NEVER : claim.due());
     }
 
     void tick(Moment now) {
@@ -109,11 +109,11 @@ final class Requester {
         for (Resource due = timers.takeDue(now.nanos()); due != null; due = timers.takeDue(now.nanos())) {
             Claim claim = claims.get(due);
             if (claim != null) {
-                claim.check(now);
+                claim.expireIfDue(now);
             }
-            if (claim != null && !claim.over) {
+            if (claim != null && !claim.ended) {
                 claim.tick(now);
-                timers.set(due, claim.over ? Timers.NEVER : Math.max(claim.due(), now.nanos() + 1));
+                timers.set(due, claim.ended ? Timers.NEVER : Math.max(claim.due(), now.nanos() + 1));
             }
         }
     }

@@ -14,7 +14,7 @@ final class Requests {
 
     final Membership member;
     /** Supplies the reason why this process may not send requests, or null if it may. */
-    final Supplier<@Nullable String> whyNotAsking;
+    final Supplier<@Nullable String> blockedReason;
     /**
      * The reasons that voters gave for refusing this process, by node id. An entry is removed when the voter accepts
      * requests again.
@@ -27,10 +27,10 @@ final class Requests {
     final HybridClock clock;
     long lastStamp = Long.MIN_VALUE;
 
-    Requests(Membership member, HybridClock clock, Supplier<@Nullable String> whyNotAsking, Consumer<Resource> hints) {
+    Requests(Membership member, HybridClock clock, Supplier<@Nullable String> blockedReason, Consumer<Resource> hints) {
         this.member = member;
         this.clock = clock;
-        this.whyNotAsking = whyNotAsking;
+        this.blockedReason = blockedReason;
         this.hints = hints;
     }
 

@@ -10,28 +10,28 @@ import java.util.List;
 final class StateParts {
 
     /** The maximum size of the leases in one part, in bytes. The preceding fields fit into the rest of the message. */
-    static final int MOST_BYTES = 48 * 1024;
+    static final int MAX_BYTES = 48 * 1024;
 
     /** The minimum number of leases in every part except the last, even with names of maximum length. */
-    static final int LEAST_LEASES = 20;
+    static final int MIN_LEASES_PER_PART = 20;
 
     private StateParts() {}
 
     /** Returns at least one part, which may be empty. */
     static List<List<KnownLease>> of(List<KnownLease> leases, ProcessId from) {
         List<List<KnownLease>> parts = new ArrayList<>();
-        int begin = 0;
+        int partStart = 0;
         int bytes = 0;
         for (int i = 0; i < leases.size(); i++) {
-            int more = PeerWire.size(leases.get(i), from);
-            if (i - begin == State.MOST_LEASES || bytes + more > MOST_BYTES) {
-                parts.add(List.copyOf(leases.subList(begin, i)));
-                begin = i;
+            int leaseBytes = PeerWire.size(leases.get(i), from);
+            if (i - partStart == State.MAX_LEASES || bytes + leaseBytes > MAX_BYTES) {
+                parts.add(List.copyOf(leases.subList(partStart, i)));
+                partStart = i;
                 bytes = 0;
             }
-            bytes += more;
+            bytes += leaseBytes;
         }
-        parts.add(List.copyOf(leases.subList(begin, leases.size())));
+        parts.add(List.copyOf(leases.subList(partStart, leases.size())));
         return parts;
     }
 }

@@ -12,19 +12,19 @@ final class Timers<K> {
 
     private final Map<K, Timer<K>> set = new HashMap<>();
     private final TreeSet<Timer<K>> inOrder = new TreeSet<>();
-    private long numbers;
+    private long nextNumber;
 
     void set(K key, long at) {
-        Timer<K> known = set.get(key);
-        if (known != null && known.at == at) {
+        Timer<K> existing = set.get(key);
+        if (existing != null && existing.at == at) {
             return;
         }
-        if (known != null) {
-            inOrder.remove(known);
+        if (existing != null) {
+            inOrder.remove(existing);
             set.remove(key);
         }
         if (at != NEVER) {
-            Timer<K> timer = new Timer<>(key, at, numbers++);
+            Timer<K> timer = new Timer<>(key, at, nextNumber++);
             set.put(key, timer);
             inOrder.add(timer);
         }

@@ -38,22 +38,22 @@ final class Vote {
         this.voter = voter;
     }
 
-    void granted(Grant grant, long by) {
+    void granted(Grant grant, long voterIncarnation) {
         answered = true;
         queued = false;
         behindEarlier = false;
         echo = grant.echo();
-        incarnation = by;
+        incarnation = voterIncarnation;
         base = grant.base();
         othersWait = grant.othersWait();
     }
 
-    void queued(Queued answer, Moment now) {
+    void queued(Queued response, Moment now) {
         answered = true;
         queued = true;
-        behindEarlier = answer.behindEarlier();
-        holder = answer.holder();
-        freeAt = now.nanos() + answer.remaining().toNanos();
+        behindEarlier = response.behindEarlier();
+        holder = response.holder();
+        freeAt = now.nanos() + response.remaining().toNanos();
     }
 
     void yielded(Moment stamp) {

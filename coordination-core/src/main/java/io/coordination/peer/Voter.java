@@ -26,13 +26,13 @@ import org.jspecify.annotations.Nullable;
 final class Voter {
 
     /** The voter refuses resources beyond this limit, because it could not send them all to a recovering voter. */
-    static final int MOST_RESOURCES = State.MOST_PARTS * StateParts.LEAST_LEASES;
+    static final int MAX_RESOURCES = State.MAX_PARTS * StateParts.MIN_LEASES_PER_PART;
 
     /**
      * The maximum number of requests that wait for the ceiling to be stored. Further requests are dropped, and their
      * senders retry.
      */
-    private static final int MOST_UNCOVERED = 1_000;
+    private static final int MAX_PENDING_REQUESTS = 1_000;
 
     private final Membership member;
     private final Recovery recovery;
@@ -44,56 +44,56 @@ final class Voter {
     private Map<Resource, VoterRecord> old = new HashMap<>();
     private final Timers<Resource> timers = new Timers<>();
 
-    private final List<Uncovered> uncovered = new ArrayList<>();
+    private final List<PendingRequest> pendingRequests = new ArrayList<>();
     private long nextSwap;
-    private final Answers answers;
+    private final VoterResponder answers;
 
     /** @param floor no token base at or below this value is granted */
     Voter(Membership member, Recovery recovery, Ceiling ceiling, long floor, Moment now) {
         this.member = member;
         this.recovery = recovery;
         this.ceiling = ceiling;
-        this.answers = new Answers(member, Math.max(0, floor));
-        this.nextSwap = now.nanos() + member.times().keep();
+        this.answers = new VoterResponder(member, Math.max(0, floor));
+        this.nextSwap = now.nanos() + member.times().recordRetention();
     }
 
     // ---- events
 
-    void asked(ProcessId from, Ask ask, Moment now) {
-        if (!recovery.isIn()) {
+    void onAcquire(ProcessId from, Ask request, Moment now) {
+        if (!recovery.isRecovered()) {
             return;
         }
-        String reason = whyRefused(from, ask);
+        String reason = refusalReason(from, request);
         if (reason != null) {
             answers.refuse(from, reason);
             return;
         }
-        ceiling.want(ask.base());
+        ceiling.ensureAbove(request.base());
         // A base above the stored ceiling could be forgotten and issued again
-        if (ask.base() > ceiling.stored()) {
+        if (request.base() > ceiling.stored()) {
             // The write takes a few milliseconds. Keep the request, or the requester would have to wait for its next
             // retry.
-            if (uncovered.size() < MOST_UNCOVERED) {
-                uncovered.add(new Uncovered(from, ask));
+            if (pendingRequests.size() < MAX_PENDING_REQUESTS) {
+                pendingRequests.add(new PendingRequest(from, request));
             }
             return;
         }
-        VoterRecord record = find(ask);
-        if (record == null && size() >= MOST_RESOURCES) {
-            answers.refuse(from, "more than " + MOST_RESOURCES + " resources are held or waited for");
+        VoterRecord record = find(request);
+        if (record == null && size() >= MAX_RESOURCES) {
+            answers.refuse(from, "more than " + MAX_RESOURCES + " resources are held or waited for");
             return;
         }
-        VoterRecord target = record == null ? make(ask.resource()) : record;
-        target.ask(from, ask, now);
-        timers.set(ask.resource(), target.due());
+        VoterRecord target = record == null ? createRecord(request.resource()) : record;
+        target.request(from, request, now);
+        timers.set(request.resource(), target.due());
     }
 
-    private @Nullable String whyRefused(ProcessId from, Ask ask) {
-        if (!ask.ticket().owner().equals(from)) {
-            return "the request carries a ticket of " + ask.ticket().owner() + ". Please report this as a bug.";
+    private @Nullable String refusalReason(ProcessId from, Ask request) {
+        if (!request.ticket().owner().equals(from)) {
+            return "the request carries a ticket of " + request.ticket().owner() + ". Please report this as a bug.";
         }
-        if (ask.lease().toNanos() > member.times().longestGrant()) {
-            return "the requested lease of " + ask.lease() + " exceeds the maximum of " + member.group().longestGrant() + ". Set the same coordination.peers.grant on all instances.";
+        if (request.lease().toNanos() > member.times().longestGrant()) {
+            return "the requested lease of " + request.lease() + " exceeds the maximum of " + member.group().longestGrant() + ". Set the same coordination.peers.grant on all instances.";
         }
         return member.group().workersMayAsk() || member.group().isVoter(from.nodeId())
                 ? null
@@ -101,30 +101,30 @@ final class Voter {
     }
 
     /** Serves or refuses the requests that were waiting for the ceiling to be stored. */
-    void ceilingTried(Moment now) {
-        List<Uncovered> waiting = List.copyOf(uncovered);
-        uncovered.clear();
+    void onCeilingWriteCompleted(Moment now) {
+        List<PendingRequest> waiting = List.copyOf(pendingRequests);
+        pendingRequests.clear();
         String failure = ceiling.failure();
-        for (Uncovered one : waiting) {
+        for (PendingRequest pending : waiting) {
             if (failure == null) {
-                asked(one.from, one.ask, now);
+                onAcquire(pending.from, pending.request, now);
             } else {
                 answers.refuse(
-                        one.from,
+                        pending.from,
                         "it cannot store its token ceiling: " + failure + ". Check its data directory and the disk.");
             }
         }
     }
 
-    void freed(ProcessId from, Free free, Moment now) {
-        if (!recovery.isIn()) {
+    void onFree(ProcessId from, Free free, Moment now) {
+        if (!recovery.isRecovered()) {
             return;
         }
         // A request that is still waiting for the ceiling must not be granted after its release is confirmed
-        uncovered.removeIf(waiting -> waiting.isEndedBy(from, free));
+        pendingRequests.removeIf(waiting -> waiting.isEndedBy(from, free));
         VoterRecord record = find(free);
-        if (record == null && free.next() != null && size() < MOST_RESOURCES) {
-            record = make(free.resource());
+        if (record == null && free.next() != null && size() < MAX_RESOURCES) {
+            record = createRecord(free.resource());
         }
         if (record != null) {
             record.free(from, free, now);
@@ -136,8 +136,8 @@ final class Voter {
     /** Records the new incarnation before sending the leases, so that every later grant carries that incarnation. */
     void read(ProcessId from, Read read, Moment now) {
         member.known().learn(from.nodeId(), from.incarnation());
-        boolean recovers = !recovery.isIn();
-        List<KnownLease> leases = recovers
+        boolean isRecovering = !recovery.isRecovered();
+        List<KnownLease> leases = isRecovering
                 ? List.of()
                 : records()
                         .map(record -> record.lease(now))
@@ -146,30 +146,30 @@ final class Voter {
         List<List<KnownLease>> parts = StateParts.of(leases, member.self());
         Standing standing = new Standing(member.known().all(), highestFloor());
         for (int part = 0; part < parts.size(); part++) {
-            List<KnownLease> some = parts.get(part);
+            List<KnownLease> partLeases = parts.get(part);
             answers.send(
                     from,
-                    new State(read.attempt(), standing, recovers, recovery.coldVector(), part, parts.size(), some));
+                    new State(read.attempt(), standing, isRecovering, recovery.coldVector(), part, parts.size(), partLeases));
         }
     }
 
-    void told(ProcessId from, State state, Moment now) {
-        if (recovery.isIn()) {
+    void onState(ProcessId from, State state, Moment now) {
+        if (recovery.isRecovered()) {
             return;
         }
-        recovery.told(from, state, now);
-        if (recovery.isIn()) {
-            enter(now);
+        recovery.onState(from, state, now);
+        if (recovery.isRecovered()) {
+            finishRecovery(now);
         }
     }
 
     void tick(Moment now) {
-        if (!recovery.isIn()) {
+        if (!recovery.isRecovered()) {
             recovery.tick(now);
-            if (!recovery.isIn()) {
+            if (!recovery.isRecovered()) {
                 return;
             }
-            enter(now);
+            finishRecovery(now);
         }
         for (Resource due = timers.takeDue(now.nanos()); due != null; due = timers.takeDue(now.nanos())) {
             VoterRecord record = record(due);
@@ -179,19 +179,19 @@ final class Voter {
             }
         }
         if (nextSwap <= now.nanos()) {
-            nextSwap = now.nanos() + member.times().keep();
+            nextSwap = now.nanos() + member.times().recordRetention();
             swap(now);
         }
     }
 
     // ---- queries
 
-    boolean isIn() {
-        return recovery.isIn();
+    boolean isVoting() {
+        return recovery.isRecovered();
     }
 
     long due() {
-        if (!recovery.isIn()) {
+        if (!recovery.isRecovered()) {
             return recovery.due();
         }
         return Math.min(timers.due(), size() == 0 ? Timers.NEVER : nextSwap);
@@ -213,12 +213,12 @@ final class Voter {
      * Adopts the state received from the other voters. If recovery relies on the wall clock, the floor is at least the
      * current time.
      */
-    private void enter(Moment now) {
-        answers.floorOfAll = Math.max(answers.floorOfAll, recovery.floor(now));
+    private void finishRecovery(Moment now) {
+        answers.globalFloor = Math.max(answers.globalFloor, recovery.floor(now));
         recovery.adopt((lease, until) -> {
             if (until > now.nanos()) {
                 VoterRecord record = record(lease.resource());
-                (record == null ? make(lease.resource()) : record).adopt(lease, until);
+                (record == null ? createRecord(lease.resource()) : record).adopt(lease, until);
             }
         });
     }
@@ -234,7 +234,7 @@ final class Voter {
         return record;
     }
 
-    private VoterRecord make(Resource resource) {
+    private VoterRecord createRecord(Resource resource) {
         VoterRecord record = new VoterRecord(answers, resource);
         young.put(resource, record);
         return record;
@@ -243,7 +243,7 @@ final class Voter {
     private void swap(Moment now) {
         old.forEach((resource, record) -> {
             if (record.isIdle(now)) {
-                answers.floorOfAll = Math.max(answers.floorOfAll, record.floor());
+                answers.globalFloor = Math.max(answers.globalFloor, record.floor());
             } else {
                 young.put(resource, record);
             }
@@ -253,19 +253,19 @@ final class Voter {
     }
 
     long highestFloor() {
-        return records().mapToLong(VoterRecord::floor).reduce(answers.floorOfAll, Math::max);
+        return records().mapToLong(VoterRecord::floor).reduce(answers.globalFloor, Math::max);
     }
 
     private Stream<VoterRecord> records() {
         return Stream.concat(young.values().stream(), old.values().stream());
     }
 
-    private record Uncovered(ProcessId from, Ask ask) {
+    private record PendingRequest(ProcessId from, Ask request) {
 
         boolean isEndedBy(ProcessId sender, Free free) {
             return from.equals(sender)
-                    && ask.resource().equals(free.resource())
-                    && ask.stamp().nanos() < free.stamp().nanos();
+                    && request.resource().equals(free.resource())
+                    && request.stamp().nanos() < free.stamp().nanos();
         }
     }
 }

@@ -18,7 +18,7 @@ record VoterLease(@Nullable ProcessId owner, Moment echo, Ticket ticket, long ba
 
     static final long UNKNOWN = Long.MIN_VALUE;
 
-    boolean isOf(ProcessId process) {
+    boolean isOwnedBy(ProcessId process) {
         return process.equals(owner);
     }
 

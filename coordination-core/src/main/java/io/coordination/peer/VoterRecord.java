@@ -23,9 +23,9 @@ import org.jspecify.annotations.Nullable;
 final class VoterRecord {
 
     /** The maximum number of processes that wait for one resource at one voter. Further requests are refused. */
-    static final int LONGEST_QUEUE = 1_000;
+    static final int MAX_QUEUE_LENGTH = 1_000;
 
-    private final Answers answers;
+    private final VoterResponder answers;
     private final Resource resource;
 
     /** Sorted by ticket, with one entry per process. */
@@ -43,59 +43,59 @@ final class VoterRecord {
      */
     private boolean reservedByName;
 
-    VoterRecord(Answers answers, Resource resource) {
+    VoterRecord(VoterResponder answers, Resource resource) {
         this.answers = answers;
         this.resource = resource;
     }
 
     // ---- events
 
-    void ask(ProcessId from, Ask ask, Moment now) {
+    void request(ProcessId from, Ask request, Moment now) {
         expire(now);
-        if (lease != null && lease.isOf(from) && endsOwnTenure(lease, ask)) {
+        if (lease != null && lease.isOwnedBy(from) && endsOwnTenure(lease, request)) {
             lease = null;
         }
-        if (lease != null && lease.isOf(from)) {
-            askedByOwner(lease, from, ask, now);
+        if (lease != null && lease.isOwnedBy(from)) {
+            onOwnerRequest(lease, from, request, now);
             return;
         }
         QueueEntry known = entryOf(from);
-        if (known != null && known.stamp.nanos() >= ask.stamp().nanos()) {
+        if (known != null && known.stamp.nanos() >= request.stamp().nanos()) {
             return;
         }
-        if (ask.held()) {
+        if (request.held()) {
             if (lease == null) {
                 // The holder restores its lease at a voter that missed the grant
                 queue.remove(known);
-                grant(from, ask.ticket(), ask.stamp(), ask.base(), ask.lease().toNanos(), now);
+                grant(from, request.ticket(), request.stamp(), request.base(), request.lease().toNanos(), now);
             }
             return;
         }
-        if (known == null && queue.size() >= LONGEST_QUEUE) {
+        if (known == null && queue.size() >= MAX_QUEUE_LENGTH) {
             answers.refuse(from, "the queue for " + resource + " is full");
             return;
         }
-        enqueue(known, from, ask, now);
+        enqueue(known, from, request, now);
         serve(now);
-        tellHead();
+        notifyHeadIfStale();
         if (!isOwnedBy(from)) {
-            answerQueued(from, ask, now);
+            sendQueued(from, request, now);
         }
     }
 
     void free(ProcessId from, Free free, Moment now) {
         expire(now);
         if (lease != null
-                && lease.isOf(from)
+                && lease.isOwnedBy(from)
                 && lease.echo().nanos() < free.stamp().nanos()) {
             lease = null;
             if (free.next() != null) {
                 reserve(free.next(), true, now);
             }
         }
-        boolean left = queue.removeIf(entry ->
+        boolean removed = queue.removeIf(entry ->
                 entry.owner.equals(from) && entry.stamp.nanos() < free.stamp().nanos());
-        if (left && from.nodeId().equals(reservedFor)) {
+        if (removed && from.nodeId().equals(reservedFor)) {
             reservedFor = null;
         }
         serve(now);
@@ -171,37 +171,37 @@ final class VoterRecord {
      * A request from the owner with a later ticket means that its previous tenure has ended, even if its FREE message
      * was lost.
      */
-    boolean endsOwnTenure(VoterLease current, Ask ask) {
-        return !ask.held()
-                && ask.stamp().nanos() > current.echo().nanos()
+    boolean endsOwnTenure(VoterLease current, Ask request) {
+        return !request.held()
+                && request.stamp().nanos() > current.echo().nanos()
                 && current.isBaseKnown()
-                && current.ticket().compareTo(ask.ticket()) < 0;
+                && current.ticket().compareTo(request.ticket()) < 0;
     }
 
     /** Stamps order the messages of one process. A message older than the current grant has no effect. */
-    boolean isOld(VoterLease current, Moment stamp) {
+    boolean isOutdated(VoterLease current, Moment stamp) {
         return stamp.nanos() < current.echo().nanos();
     }
 
     /** Tokens increase, so a base at or below the floor belongs to an earlier tenure. */
     boolean isBehind(long base) {
-        return base <= Math.max(floor, answers.floorOfAll);
+        return base <= Math.max(floor, answers.globalFloor);
     }
 
     /**
      * Whether the owner's request refers to its current tenure. The base of an adopted lease is unknown, so it is
      * checked again.
      */
-    boolean confirms(VoterLease current, Ask ask) {
-        return ask.held() || ask.base() == current.base();
+    boolean confirms(VoterLease current, Ask request) {
+        return request.held() || request.base() == current.base();
     }
 
     /**
      * An owner without a majority gets no new base while an earlier ticket waits for it to yield. A new base would raise the floor
      * above the base of that waiter.
      */
-    boolean keepsBase(VoterLease current, Ask ask) {
-        return !ask.held()
+    boolean keepsBase(VoterLease current, Ask request) {
+        return !request.held()
                 && current.isBaseKnown()
                 && !queue.isEmpty()
                 && queue.get(0).ticket.compareTo(current.ticket()) < 0;
@@ -215,7 +215,7 @@ final class VoterRecord {
             reservedFor = null;
         }
         // Also purge while the lease is held, because a dead head entry would hide the remaining waiters from the owner
-        queue.removeIf(entry -> entry.diesAt <= now.nanos());
+        queue.removeIf(entry -> entry.expiresAt <= now.nanos());
     }
 
     /** Grants a free lease to the earliest entry in the queue. */
@@ -223,7 +223,7 @@ final class VoterRecord {
         if (lease != null) {
             return;
         }
-        if (reservedFor != null && !reservedByName && hasEarlierCome()) {
+        if (reservedFor != null && !reservedByName && hasEarlierCandidate()) {
             reservedFor = null;
         }
         for (QueueEntry entry : queue) {
@@ -231,7 +231,7 @@ final class VoterRecord {
                 continue;
             }
             if (isBehind(entry.base)) {
-                tellStale(entry);
+                sendStale(entry);
                 if (waitsFor(entry, now)) {
                     return;
                 }
@@ -241,7 +241,7 @@ final class VoterRecord {
             reservedFor = null;
             // A pushed grant echoes only a stamp that this voter has received
             grant(entry.owner, entry.ticket, entry.stamp, entry.base, entry.lease, now);
-            tellHead();
+            notifyHeadIfStale();
             return;
         }
     }
@@ -263,7 +263,7 @@ final class VoterRecord {
     }
 
     /** Whether an earlier entry could take the lease that is reserved for a later entry. */
-    boolean hasEarlierCome() {
+    boolean hasEarlierCandidate() {
         for (QueueEntry entry : queue) {
             if (entry.owner.nodeId().equals(reservedFor)) {
                 return false;
@@ -279,39 +279,39 @@ final class VoterRecord {
      * Immediately notifies the first waiter if its base is stale, so that it has a new base by the time the lease is
      * free.
      */
-    void tellHead() {
+    void notifyHeadIfStale() {
         if (!queue.isEmpty() && isBehind(queue.get(0).base)) {
-            tellStale(queue.get(0));
+            sendStale(queue.get(0));
         }
     }
 
-    void tellOwner(ProcessId asker, Ask ask) {
+    void notifyOwner(ProcessId requester, Ask request) {
         VoterLease current = lease;
-        boolean isHead = !queue.isEmpty() && queue.get(0).owner.equals(asker);
+        boolean isHead = !queue.isEmpty() && queue.get(0).owner.equals(requester);
         if (isHead && current != null && current.owner() != null) {
-            answers.send(current.owner(), new Wanted(resource, current.echo(), answers.standing(floor), ask.ticket()));
+            answers.send(current.owner(), new Wanted(resource, current.echo(), answers.standing(floor), request.ticket()));
         }
     }
 
     // ---- steps
 
-    private void askedByOwner(VoterLease current, ProcessId from, Ask ask, Moment now) {
-        if (ask.yield()) {
-            if (current.echo().nanos() < ask.stamp().nanos()) {
+    private void onOwnerRequest(VoterLease current, ProcessId from, Ask request, Moment now) {
+        if (request.yield()) {
+            if (current.echo().nanos() < request.stamp().nanos()) {
                 lease = null;
-                enqueue(entryOf(from), from, ask, now);
+                enqueue(entryOf(from), from, request, now);
                 serve(now);
                 if (!isOwnedBy(from)) {
-                    answerQueued(from, ask, now);
+                    sendQueued(from, request, now);
                 }
             }
-        } else if (!isOld(current, ask.stamp())) {
-            if (!confirms(current, ask) && isBehind(ask.base())) {
-                answers.send(from, new Stale(resource, ask.stamp(), answers.standing(floor)));
+        } else if (!isOutdated(current, request.stamp())) {
+            if (!confirms(current, request) && isBehind(request.base())) {
+                answers.send(from, new Stale(resource, request.stamp(), answers.standing(floor)));
             } else {
-                long base = keepsBase(current, ask) ? current.base() : ask.base();
-                grant(from, ask.ticket(), ask.stamp(), base, ask.lease().toNanos(), now);
-                tellHead();
+                long base = keepsBase(current, request) ? current.base() : request.base();
+                grant(from, request.ticket(), request.stamp(), base, request.lease().toNanos(), now);
+                notifyHeadIfStale();
             }
         }
     }
@@ -323,37 +323,37 @@ final class VoterRecord {
         answers.send(to, new Grant(resource, stamp, answers.standing(floor), base, !queue.isEmpty()));
     }
 
-    private void enqueue(@Nullable QueueEntry known, ProcessId from, Ask ask, Moment now) {
+    private void enqueue(@Nullable QueueEntry known, ProcessId from, Ask request, Moment now) {
         QueueEntry entry = new QueueEntry(
                 from,
-                ask,
-                now.nanos() + 3 * answers.member.times().keepAlive(ask.lease().toNanos()));
+                request,
+                now.nanos() + 3 * answers.member.times().keepAlive(request.lease().toNanos()));
         if (known != null) {
             queue.remove(known);
-            entry.reservedOnce = known.reservedOnce && known.base == ask.base();
+            entry.reservedOnce = known.reservedOnce && known.base == request.base();
         }
-        int place = 0;
-        while (place < queue.size() && queue.get(place).ticket.compareTo(ask.ticket()) < 0) {
-            place++;
+        int index = 0;
+        while (index < queue.size() && queue.get(index).ticket.compareTo(request.ticket()) < 0) {
+            index++;
         }
-        queue.add(place, entry);
+        queue.add(index, entry);
     }
 
-    private void answerQueued(ProcessId from, Ask ask, Moment now) {
+    private void sendQueued(ProcessId from, Ask request, Moment now) {
         VoterLease current = lease;
-        boolean behindEarlier = current != null && current.ticket().compareTo(ask.ticket()) < 0
-                || !queue.isEmpty() && queue.get(0).ticket.compareTo(ask.ticket()) < 0;
+        boolean behindEarlier = current != null && current.ticket().compareTo(request.ticket()) < 0
+                || !queue.isEmpty() && queue.get(0).ticket.compareTo(request.ticket()) < 0;
         long unreserved = reservedFor != null ? reservedUntil : now.nanos();
         long free = current != null ? current.until() : unreserved;
         Duration remaining = Duration.ofNanos(Math.max(0, free - now.nanos()));
         ProcessId owner = current == null ? null : current.owner();
-        answers.send(from, new Queued(resource, ask.stamp(), answers.standing(floor), remaining, owner, behindEarlier));
-        tellOwner(from, ask);
+        answers.send(from, new Queued(resource, request.stamp(), answers.standing(floor), remaining, owner, behindEarlier));
+        notifyOwner(from, request);
     }
 
-    void tellStale(QueueEntry entry) {
-        if (!entry.told) {
-            entry.told = true;
+    void sendStale(QueueEntry entry) {
+        if (!entry.notified) {
+            entry.notified = true;
             answers.send(entry.owner, new Stale(resource, entry.stamp, answers.standing(floor)));
         }
     }
@@ -365,7 +365,7 @@ final class VoterRecord {
     }
 
     private boolean isOwnedBy(ProcessId process) {
-        return lease != null && lease.isOf(process);
+        return lease != null && lease.isOwnedBy(process);
     }
 
     private @Nullable QueueEntry entryOf(ProcessId owner) {

@@ -26,10 +26,10 @@ final class Votes implements Iterable<Vote> {
         return votes.size();
     }
 
-    int count(Predicate<Vote> which) {
+    int count(Predicate<Vote> filter) {
         int count = 0;
         for (Vote vote : votes) {
-            if (which.test(vote)) {
+            if (filter.test(vote)) {
                 count++;
             }
         }
@@ -37,16 +37,16 @@ final class Votes implements Iterable<Vote> {
     }
 
     /** Returns the stamps of the matching grants, newest first. */
-    List<Moment> echoes(Predicate<Vote> which) {
+    List<Moment> echoes(Predicate<Vote> filter) {
         List<Moment> newestFirst = new ArrayList<>(votes.size());
         for (Vote vote : votes) {
             Moment echo = vote.echo;
-            if (echo != null && which.test(vote)) {
-                int place = newestFirst.size();
-                while (place > 0 && newestFirst.get(place - 1).nanos() < echo.nanos()) {
-                    place--;
+            if (echo != null && filter.test(vote)) {
+                int index = newestFirst.size();
+                while (index > 0 && newestFirst.get(index - 1).nanos() < echo.nanos()) {
+                    index--;
                 }
-                newestFirst.add(place, echo);
+                newestFirst.add(index, echo);
             }
         }
         return newestFirst;

@@ -5,10 +5,10 @@ import java.util.List;
 /**
  * A request to a voter, or its response. Every message except a page has exactly one job.
  *
- * @param asker the incarnation of the process that sent the request
+ * @param requester the incarnation of the process that sent the request
  * @param round distinguishes the requests of that process
  */
-record JobMessage(Kind kind, long asker, long round, List<StoredJob> jobs) {
+record JobMessage(Kind kind, long requester, long round, List<StoredJob> jobs) {
 
     /** The order of the constants is part of the wire format. */
     enum Kind {
@@ -35,7 +35,7 @@ record JobMessage(Kind kind, long asker, long round, List<StoredJob> jobs) {
         return jobs.get(0);
     }
 
-    JobMessage answer(Kind responseKind, StoredJob job) {
-        return new JobMessage(responseKind, asker, round, List.of(job));
+    JobMessage response(Kind responseKind, StoredJob job) {
+        return new JobMessage(responseKind, requester, round, List.of(job));
     }
 }

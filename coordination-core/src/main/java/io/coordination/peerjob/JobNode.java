@@ -26,9 +26,9 @@ final class JobNode {
     private static final int WINDOW = 64;
 
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
-    private static final long RETRY = Duration.ofMillis(250).toNanos();
-    private static final long POLL = Duration.ofMillis(50).toNanos();
-    private static final long SHORTEST_PAUSE = Duration.ofMillis(1).toNanos();
+    private static final long RETRY_INTERVAL = Duration.ofMillis(250).toNanos();
+    private static final long POLL_INTERVAL = Duration.ofMillis(50).toNanos();
+    private static final long MIN_BACKOFF = Duration.ofMillis(1).toNanos();
 
     /** A proposal with its timers. */
     private static final class Call {
@@ -70,7 +70,7 @@ final class JobNode {
         this.canLock = canLock;
         this.outbox = outbox;
         this.recovery = new Recovery(self, voters.all(), recoveryTimeout, replica, outbox);
-        heardOf(self.nodeId(), self.incarnation());
+        recordIncarnation(self.nodeId(), self.incarnation());
     }
 
     /** Whether this process has received a call or a message. Until then, it sends nothing. */
@@ -78,7 +78,7 @@ final class JobNode {
         return isInUse;
     }
 
-    void see(Voters value) {
+    void updateVoters(Voters value) {
         voters = value;
     }
 
@@ -89,22 +89,22 @@ final class JobNode {
 
     void received(ProcessId from, JobWire.Bundle bundle, Moment now) {
         isInUse = true;
-        bundle.incarnations().forEach(this::heardOf);
+        bundle.incarnations().forEach(this::recordIncarnation);
         for (JobMessage message : bundle.messages()) {
             if (message.kind() == Kind.COPY) {
                 outbox.accept(from.nodeId(), replica.page(message));
             } else if (message.kind().isRequest()) {
                 // A sender with a different member list may mistake a worker for a voter
                 if (recovery.isDone() && (voters.all().contains(self.nodeId()) || from.equals(self))) {
-                    outbox.accept(from.nodeId(), replica.answer(message));
+                    outbox.accept(from.nodeId(), replica.respond(message));
                 }
-            } else if (message.asker() == self.incarnation()) {
-                answered(from, message, now);
+            } else if (message.requester() == self.incarnation()) {
+                onResponse(from, message, now);
             }
         }
     }
 
-    private void heardOf(String node, long incarnation) {
+    private void recordIncarnation(String node, long incarnation) {
         if (voters.all().contains(node)) {
             incarnations.merge(node, incarnation, Math::max);
         }
@@ -114,22 +114,22 @@ final class JobNode {
         return voter.incarnation() < incarnations.getOrDefault(voter.nodeId(), 0L);
     }
 
-    private void answered(ProcessId from, JobMessage answer, Moment now) {
-        if (answer.kind() == Kind.PAGE) {
-            recovery.received(from.nodeId(), answer);
+    private void onResponse(ProcessId from, JobMessage response, Moment now) {
+        if (response.kind() == Kind.PAGE) {
+            recovery.received(from.nodeId(), response);
             return;
         }
-        Call call = byRound.get(answer.round());
+        Call call = byRound.get(response.round());
         if (call == null || call.proposal.result.isDone()) {
             return;
         }
-        if (call.proposal.answered(from, answer, call.needed, this::isReplaced, now)) {
-            byRound.remove(answer.round());
+        if (call.proposal.onResponse(from, response, call.needed, this::isReplaced, now)) {
+            byRound.remove(response.round());
             send(call, now.nanos());
         } else if (call.proposal.result.isDone()) {
             concludedAt = now.nanos();
         } else if (call.proposal.isContested()) {
-            call.retryAt = Math.min(call.retryAt, now.nanos() + pause(call, now.nanos()));
+            call.retryAt = Math.min(call.retryAt, now.nanos() + backoff(call, now.nanos()));
         }
     }
 
@@ -137,11 +137,11 @@ final class JobNode {
      * Returns a backoff of a few round trips. It grows with each attempt and differs between processes, so that one
      * writer succeeds.
      */
-    private long pause(Call call, long now) {
-        long trip = Math.max(SHORTEST_PAUSE, now - call.sentAt);
-        long spread = trip << Math.min(call.proposal.attempts() + 1, 6);
-        long chance = (self.hashCode() + now) * 0x9E3779B97F4A7C15L >>> 1;
-        return 2 * trip + chance % Math.min(spread, RETRY);
+    private long backoff(Call call, long now) {
+        long roundTrip = Math.max(MIN_BACKOFF, now - call.sentAt);
+        long spread = roundTrip << Math.min(call.proposal.attempts() + 1, 6);
+        long jitter = (self.hashCode() + now) * 0x9E3779B97F4A7C15L >>> 1;
+        return 2 * roundTrip + jitter % Math.min(spread, RETRY_INTERVAL);
     }
 
     /** Returns the time at which the next tick is due. */
@@ -175,7 +175,7 @@ final class JobNode {
         }
         // An instance that cannot acquire a job's lock would claim ticks that it cannot run
         if (voters.targets().size() < voters.needed() || !canLock.getAsBoolean()) {
-            call.retryAt = now + POLL;
+            call.retryAt = now + POLL_INTERVAL;
             return;
         }
         byRound.remove(round);
@@ -188,7 +188,7 @@ final class JobNode {
         byRound.put(request.round(), call);
         call.needed = voters.needed();
         call.sentAt = now;
-        call.retryAt = now + RETRY * call.proposal.attempts();
+        call.retryAt = now + RETRY_INTERVAL * call.proposal.attempts();
         voters.targets().forEach(voter -> outbox.accept(voter, request));
     }
 

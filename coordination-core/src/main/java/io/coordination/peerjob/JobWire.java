@@ -17,11 +17,11 @@ import java.util.TreeMap;
 /** Encodes and decodes job messages; see {@code docs/wire.md}. */
 final class JobWire {
 
-    static final int LONGEST_NAME = 4_000;
-    static final int LONGEST_STATE = 32_000;
+    static final int MAX_NAME_LENGTH = 4_000;
+    static final int MAX_STATE_LENGTH = 32_000;
 
     /** The bytes available for the jobs in one body. The largest job fits, along with the incarnations of 15 voters. */
-    static final int ROOM = 56_000;
+    static final int BODY_CAPACITY = 56_000;
 
     private static final int MAXIMUM_VOTERS = 15;
     private static final List<Kind> KINDS = List.of(Kind.values());
@@ -45,7 +45,7 @@ final class JobWire {
         WireWriter out = begin(bundle);
         for (JobMessage message : bundle.messages()) {
             int size = message.jobs().stream().mapToInt(JobWire::maximumSize).sum();
-            if (out.length() + size > ROOM && out.length() > begin(bundle).length()) {
+            if (out.length() + size > BODY_CAPACITY && out.length() > begin(bundle).length()) {
                 bodies.add(out.body());
                 out = begin(bundle);
             }
@@ -67,11 +67,11 @@ final class JobWire {
 
     private static void write(WireWriter out, JobMessage message) {
         out.octet(KINDS.indexOf(message.kind()));
-        out.signed(message.asker());
+        out.signed(message.requester());
         out.signed(message.round());
-        out.number(message.jobs().size(), ROOM);
+        out.number(message.jobs().size(), BODY_CAPACITY);
         for (StoredJob job : message.jobs()) {
-            out.text(job.name(), LONGEST_NAME);
+            out.text(job.name(), MAX_NAME_LENGTH);
             out.signed(job.promised());
             out.signed(job.accepted());
             out.signed(job.row().version());
@@ -85,7 +85,7 @@ final class JobWire {
     static Bundle read(Body body) throws MalformedMessageException {
         WireReader in = new WireReader(body) {};
         TreeMap<String, Long> incarnations = new TreeMap<>();
-        for (int left = in.count(MAXIMUM_VOTERS, 1); left > 0; left--) {
+        for (int remaining = in.count(MAXIMUM_VOTERS, 1); remaining > 0; remaining--) {
             String voter = in.text(ProcessId.LONGEST_NODE_ID);
             if (incarnations.ceilingKey(voter) != null) {
                 throw in.malformed("the voters must be in ascending order");
@@ -95,35 +95,35 @@ final class JobWire {
         List<JobMessage> messages = new ArrayList<>();
         while (in.hasMore()) {
             Kind kind = KINDS.get(in.choice(KINDS.size() - 1));
-            long asker = in.signed();
+            long requester = in.signed();
             long round = in.signed();
             List<StoredJob> jobs = new ArrayList<>();
-            for (int left = in.count(ROOM, 1); left > 0; left--) {
+            for (int remaining = in.count(BODY_CAPACITY, 1); remaining > 0; remaining--) {
                 jobs.add(job(in));
             }
             if (kind != Kind.PAGE && jobs.size() != 1) {
                 throw in.malformed("a message of the kind " + kind + " must have one job");
             }
-            messages.add(new JobMessage(kind, asker, round, jobs));
+            messages.add(new JobMessage(kind, requester, round, jobs));
         }
         return new Bundle(incarnations, messages);
     }
 
     private static StoredJob job(WireReader in) throws MalformedMessageException {
-        String name = in.text(LONGEST_NAME);
+        String name = in.text(MAX_NAME_LENGTH);
         long promised = in.signed();
         long accepted = in.signed();
-        JobStore.Row row = new JobStore.Row(in.signed(), ascii(in, LONGEST_STATE));
+        JobStore.Row row = new JobStore.Row(in.signed(), ascii(in, MAX_STATE_LENGTH));
         String history = ascii(in, JobStore.HISTORY_LENGTH);
         List<Long> writes = new ArrayList<>();
-        for (int left = in.count(StoredJob.MAXIMUM_WRITES, 1); left > 0; left--) {
+        for (int remaining = in.count(StoredJob.MAXIMUM_WRITES, 1); remaining > 0; remaining--) {
             writes.add(in.near(accepted));
         }
         return new StoredJob(name, promised, accepted, row, history, writes);
     }
 
-    private static String ascii(WireReader in, int longest) throws MalformedMessageException {
-        String text = new String(in.bytes(longest), US_ASCII);
+    private static String ascii(WireReader in, int maxLength) throws MalformedMessageException {
+        String text = new String(in.bytes(maxLength), US_ASCII);
         // Decoding replaces non-ASCII bytes with this character
         if (text.indexOf('\uFFFD') >= 0) {
             throw in.malformed("a state or history must be ASCII");

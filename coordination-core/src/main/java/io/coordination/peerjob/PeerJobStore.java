@@ -74,7 +74,7 @@ public final class PeerJobStore implements JobStore {
         this.group = group;
         this.channel = channel;
         this.time = time;
-        this.voters = lookAtVoters();
+        this.voters = currentVoters();
         this.node = new JobNode(
                 self,
                 voters,
@@ -111,7 +111,7 @@ public final class PeerJobStore implements JobStore {
     @Override
     public Set<String> replace(List<Change> changes) {
         changes.forEach(change -> requireAtMost(
-                JobWire.LONGEST_STATE, "state", change.job(), change.next().state()));
+                JobWire.MAX_STATE_LENGTH, "state", change.job(), change.next().state()));
         return await(changes.stream()
                         .map(change -> new Proposal(change.job(), Kind.READ, change))
                         .toList())
@@ -138,44 +138,44 @@ public final class PeerJobStore implements JobStore {
     }
 
     private static void requireSendable(String job) {
-        requireAtMost(JobWire.LONGEST_NAME, "name", job, job);
+        requireAtMost(JobWire.MAX_NAME_LENGTH, "name", job, job);
         if (job.isEmpty() || !StandardCharsets.UTF_8.newEncoder().canEncode(job)) {
             throw new IllegalArgumentException(
                     "The name of a job must not be empty or contain unpaired surrogates: \"" + LogText.of(job) + "\"");
         }
     }
 
-    private static void requireAtMost(int longest, String part, String job, String text) {
-        if (text.length() > longest) {
+    private static void requireAtMost(int maxLength, String part, String job, String text) {
+        if (text.length() > maxLength) {
             throw new IllegalArgumentException("The " + part + " of the job \"" + LogText.of(job)
-                    + "\" must have at most " + longest + " characters, but has " + text.length() + ".");
+                    + "\" must have at most " + maxLength + " characters, but has " + text.length() + ".");
         }
     }
 
     @Override
     public @Nullable String warning() {
-        Voters seen = voters;
-        return seen.dependsOnOutdated()
-                ? "The voters " + seen.outdated() + " keep no jobs, and the remaining voters are not a majority." + " A tick may run twice, and the history may be lost." + " Update all voters, and keep a minimumHold until then."
+        Voters snapshot = voters;
+        return snapshot.dependsOnOutdated()
+                ? "The voters " + snapshot.outdated() + " keep no jobs, and the remaining voters are not a majority." + " A tick may run twice, and the history may be lost." + " Update all voters, and keep a minimumHold until then."
                 : null;
     }
 
     /** Returns the median of the linked voters' clocks, so that all instances follow the same clock. */
     Instant now() {
-        List<Duration> leads = new ArrayList<>();
+        List<Duration> offsets = new ArrayList<>();
         for (Member member : channel.members()) {
-            Duration lead = member.clockDifference();
-            Duration trip = member.roundTrip();
-            if (group.voters().contains(member.node()) && lead != null && trip != null) {
+            Duration offset = member.clockDifference();
+            Duration roundTrip = member.roundTrip();
+            if (group.voters().contains(member.node()) && offset != null && roundTrip != null) {
                 // A slow ping explains a difference of up to half its round trip
-                leads.add(lead.abs().compareTo(trip.dividedBy(2)) > 0 ? lead : Duration.ZERO);
+                offsets.add(offset.abs().compareTo(roundTrip.dividedBy(2)) > 0 ? offset : Duration.ZERO);
             }
         }
-        if (leads.isEmpty() || group.voters().contains(self.nodeId())) {
-            leads.add(Duration.ZERO);
+        if (offsets.isEmpty() || group.voters().contains(self.nodeId())) {
+            offsets.add(Duration.ZERO);
         }
-        leads.sort(null);
-        return Instant.EPOCH.plus(time.micros(), ChronoUnit.MICROS).plus(leads.get((leads.size() - 1) / 2));
+        offsets.sort(null);
+        return Instant.EPOCH.plus(time.micros(), ChronoUnit.MICROS).plus(offsets.get((offsets.size() - 1) / 2));
     }
 
     private void changed(MemberChange change) {
@@ -183,18 +183,18 @@ public final class PeerJobStore implements JobStore {
         if (!group.voters().contains(voter)) {
             return;
         }
-        Voters seen = lookAtVoters();
-        voters = seen;
+        Voters snapshot = currentVoters();
+        voters = snapshot;
         stepper.act(now -> {
-            node.see(seen);
-            if (node.isInUse() && change.linked() != null && seen.reachable().contains(voter)) {
+            node.updateVoters(snapshot);
+            if (node.isInUse() && change.linked() != null && snapshot.reachable().contains(voter)) {
                 // A voter without its own jobs starts copying when it receives the first body, even an empty one
                 outgoingTo(voter);
             }
         });
     }
 
-    private Voters lookAtVoters() {
+    private Voters currentVoters() {
         // Check both before and after listing the members, so that a link that opens or closes in between does not
         // appear outdated
         Set<String> receivers = group.voters().stream().filter(this::keepsJobs).collect(Collectors.toSet());

@@ -28,10 +28,10 @@ final class Proposal {
 
     private final Kind read;
     private final @Nullable Change change;
-    private final Map<ProcessId, StoredJob> answers = new HashMap<>();
+    private final Map<ProcessId, StoredJob> responses = new HashMap<>();
 
     /** The ballots with which the change was sent. */
-    private final List<Long> tried = new ArrayList<>();
+    private final List<Long> triedBallots = new ArrayList<>();
 
     private Kind phase;
     private StoredJob sent;
@@ -52,8 +52,8 @@ final class Proposal {
         enter(read, StoredJob.absent(name));
     }
 
-    JobMessage request(long asker, long round) {
-        return new JobMessage(phase, asker, round, List.of(sent));
+    JobMessage request(long requester, long round) {
+        return new JobMessage(phase, requester, round, List.of(sent));
     }
 
     int attempts() {
@@ -70,19 +70,19 @@ final class Proposal {
      *
      * @param isReplaced tests whether a voter has restarted and may have forgotten its response
      */
-    boolean answered(ProcessId from, JobMessage answer, int needed, Predicate<ProcessId> isReplaced, Moment now) {
-        if (answer.kind() == Kind.FULL) {
+    boolean onResponse(ProcessId from, JobMessage response, int needed, Predicate<ProcessId> isReplaced, Moment now) {
+        if (response.kind() == Kind.FULL) {
             fail("A voter keeps " + Replica.MAXIMUM_JOBS + " jobs, and has refused the job \"" + name + "\". Job names must not change often. To discard removed jobs, stop all voters at the same" + " time.");
-        } else if (answer.kind() == Kind.NO) {
+        } else if (response.kind() == Kind.NO) {
             isContested = true;
         } else {
-            answers.put(from, answer.job());
+            responses.put(from, response.job());
         }
-        answers.keySet().removeIf(isReplaced);
-        if (answers.size() < needed) {
+        responses.keySet().removeIf(isReplaced);
+        if (responses.size() < needed) {
             return false;
         }
-        StoredJob latest = answers.values().stream().reduce(StoredJob::merge).orElseThrow();
+        StoredJob latest = responses.values().stream().reduce(StoredJob::merge).orElseThrow();
         if (phase == Kind.ACCEPT) {
             conclude(sent);
             return false;
@@ -92,11 +92,11 @@ final class Proposal {
 
     private boolean prepareIfNeeded(StoredJob latest, int needed, Moment now) {
         // A voter with a higher promise may only have copied this content, and another writer may be replacing it
-        long agreeing = answers.values().stream()
+        long agreeing = responses.values().stream()
                 .filter(job -> job.accepted() == latest.accepted() && job.promised() == job.accepted())
                 .count();
-        boolean isChosen = agreeing >= needed && tried.stream().allMatch(ballot -> ballot <= latest.accepted());
-        if (isChosen && !fits(latest)) {
+        boolean isChosen = agreeing >= needed && triedBallots.stream().allMatch(ballot -> ballot <= latest.accepted());
+        if (isChosen && !matchesVersion(latest)) {
             conclude(latest);
             return false;
         }
@@ -112,8 +112,8 @@ final class Proposal {
 
     private boolean propose(StoredJob latest) {
         long ballot = sent.promised();
-        if (change != null && fits(latest)) {
-            tried.add(ballot);
+        if (change != null && matchesVersion(latest)) {
+            triedBallots.add(ballot);
             enter(Kind.ACCEPT, latest.changedBy(change, ballot));
         } else {
             enter(Kind.ACCEPT, latest.withBallot(ballot));
@@ -121,23 +121,23 @@ final class Proposal {
         return true;
     }
 
-    private boolean fits(StoredJob job) {
+    private boolean matchesVersion(StoredJob job) {
         return change != null && job.row().version() == change.expected();
     }
 
     private void enter(Kind next, StoredJob content) {
         phase = next;
         sent = content;
-        answers.clear();
+        responses.clear();
         isContested = false;
     }
 
     private void conclude(StoredJob chosen) {
         List<Long> writes = chosen.writes();
-        boolean isWritten = writes.stream().anyMatch(tried::contains);
-        boolean mayBeForgotten = !tried.isEmpty()
+        boolean isWritten = writes.stream().anyMatch(triedBallots::contains);
+        boolean mayBeForgotten = !triedBallots.isEmpty()
                 && writes.size() == StoredJob.MAXIMUM_WRITES
-                && writes.get(writes.size() - 1) > tried.get(0);
+                && writes.get(writes.size() - 1) > triedBallots.get(0);
         if (!isWritten && mayBeForgotten) {
             fail("The job \"" + name + "\" has changed too often to determine whether a change was written. Read it again.");
         } else {

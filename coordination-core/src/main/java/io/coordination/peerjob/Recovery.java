@@ -16,17 +16,17 @@ import java.util.function.BiConsumer;
  */
 final class Recovery {
 
-    private static final long RETRY = Duration.ofMillis(250).toNanos();
+    private static final long RETRY_INTERVAL = Duration.ofMillis(250).toNanos();
 
     /** The next page to request from one voter. */
-    private record Cursor(long page, String after, long askAt) {}
+    private record Cursor(long page, String after, long requestAt) {}
 
     private final ProcessId self;
     private final Replica replica;
     private final BiConsumer<String, JobMessage> outbox;
     private final long timeout;
     private final Map<String, Cursor> pending = new HashMap<>();
-    private long givesUpAt = Alarm.NEVER;
+    private long deadline = Alarm.NEVER;
 
     Recovery(
             ProcessId self,
@@ -50,12 +50,12 @@ final class Recovery {
 
     /** Returns the time at which the next tick is due. The first call starts the recovery. */
     long tick(Voters voters, long now) {
-        givesUpAt = Math.min(givesUpAt, now + timeout);
+        deadline = Math.min(deadline, now + timeout);
         pending.keySet().removeAll(voters.outdated());
-        long due = givesUpAt > now ? givesUpAt : Alarm.NEVER;
+        long due = deadline > now ? deadline : Alarm.NEVER;
         for (String voter : voters.reachable()) {
-            Cursor cursor = pending.computeIfPresent(voter, (key, next) -> askIfDue(voter, next, now));
-            due = cursor == null ? due : Math.min(due, cursor.askAt);
+            Cursor cursor = pending.computeIfPresent(voter, (key, next) -> requestIfDue(voter, next, now));
+            due = cursor == null ? due : Math.min(due, cursor.requestAt);
         }
         if (due == Alarm.NEVER && voters.all().size() - pending.size() >= voters.quorum()) {
             pending.clear();
@@ -63,13 +63,13 @@ final class Recovery {
         return isDone() ? Alarm.NEVER : due;
     }
 
-    private Cursor askIfDue(String voter, Cursor cursor, long now) {
-        if (cursor.askAt > now) {
+    private Cursor requestIfDue(String voter, Cursor cursor, long now) {
+        if (cursor.requestAt > now) {
             return cursor;
         }
         List<StoredJob> after = List.of(StoredJob.absent(cursor.after));
         outbox.accept(voter, new JobMessage(Kind.COPY, self.incarnation(), cursor.page, after));
-        return new Cursor(cursor.page, cursor.after, now + RETRY);
+        return new Cursor(cursor.page, cursor.after, now + RETRY_INTERVAL);
     }
 
     void received(String voter, JobMessage page) {

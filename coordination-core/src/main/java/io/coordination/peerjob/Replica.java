@@ -15,38 +15,38 @@ final class Replica {
 
     private final NavigableMap<String, StoredJob> jobs = new TreeMap<>();
 
-    JobMessage answer(JobMessage request) {
-        StoredJob asked = request.job();
-        StoredJob own = jobs.getOrDefault(asked.name(), StoredJob.absent(asked.name()));
+    JobMessage respond(JobMessage request) {
+        StoredJob requested = request.job();
+        StoredJob stored = jobs.getOrDefault(requested.name(), StoredJob.absent(requested.name()));
         if (request.kind() == Kind.READ || request.kind() == Kind.READ_HISTORY) {
-            return request.answer(Kind.YES, request.kind() == Kind.READ ? own.withoutHistory() : own);
+            return request.response(Kind.YES, request.kind() == Kind.READ ? stored.withoutHistory() : stored);
         }
-        if (jobs.size() >= MAXIMUM_JOBS && !jobs.containsKey(asked.name())) {
-            return request.answer(Kind.FULL, own);
+        if (jobs.size() >= MAXIMUM_JOBS && !jobs.containsKey(requested.name())) {
+            return request.response(Kind.FULL, stored);
         }
         // No ballot is promised twice, so two writers cannot both get a majority for the same number
-        if (request.kind() == Kind.PREPARE && asked.promised() > own.promised()) {
-            jobs.put(asked.name(), own.withPromise(asked.promised()));
-            return request.answer(Kind.YES, own);
+        if (request.kind() == Kind.PREPARE && requested.promised() > stored.promised()) {
+            jobs.put(requested.name(), stored.withPromise(requested.promised()));
+            return request.response(Kind.YES, stored);
         }
-        if (request.kind() == Kind.ACCEPT && asked.accepted() >= own.promised()) {
-            jobs.put(asked.name(), asked);
-            return request.answer(Kind.YES, StoredJob.absent(asked.name()));
+        if (request.kind() == Kind.ACCEPT && requested.accepted() >= stored.promised()) {
+            jobs.put(requested.name(), requested);
+            return request.response(Kind.YES, StoredJob.absent(requested.name()));
         }
-        return request.answer(Kind.NO, own.withoutHistory());
+        return request.response(Kind.NO, stored.withoutHistory());
     }
 
     JobMessage page(JobMessage request) {
         List<StoredJob> page = new ArrayList<>();
-        int room = JobWire.ROOM;
+        int remainingBytes = JobWire.BODY_CAPACITY;
         for (StoredJob job : jobs.tailMap(request.job().name(), false).values()) {
-            room -= JobWire.maximumSize(job);
-            if (room < 0) {
+            remainingBytes -= JobWire.maximumSize(job);
+            if (remainingBytes < 0) {
                 break;
             }
             page.add(job);
         }
-        return new JobMessage(Kind.PAGE, request.asker(), request.round(), page);
+        return new JobMessage(Kind.PAGE, request.requester(), request.round(), page);
     }
 
     void adopt(StoredJob copy) {

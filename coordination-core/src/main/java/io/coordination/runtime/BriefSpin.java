@@ -5,7 +5,7 @@ import java.util.function.BooleanSupplier;
 /** Spins for a few microseconds instead of parking the thread, which would take longer. */
 public final class BriefSpin {
 
-    private static final int MOST = Runtime.getRuntime().availableProcessors() > 1 ? 200 : 0;
+    private static final int MAX_SPINS = Runtime.getRuntime().availableProcessors() > 1 ? 200 : 0;
 
     private BriefSpin() {}
 
@@ -14,7 +14,7 @@ public final class BriefSpin {
      * processor, it polls only once.
      */
     public static boolean until(BooleanSupplier done) {
-        for (int i = 0; i < MOST; i++) {
+        for (int i = 0; i < MAX_SPINS; i++) {
             if (done.getAsBoolean()) {
                 return true;
             }

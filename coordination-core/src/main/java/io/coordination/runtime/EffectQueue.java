@@ -31,10 +31,10 @@ public final class EffectQueue {
             for (Runnable effect = effects.poll(); effect != null; effect = effects.poll()) {
                 try {
                     effect.run();
-                } catch (RuntimeException | Error failed) {
+                } catch (RuntimeException | Error failure) {
                     log.error(
                             "A listener or the network failed. Later steps still run. Please report this as a bug.",
-                            failed);
+                            failure);
                 }
             }
             seen = calls.addAndGet(-seen);

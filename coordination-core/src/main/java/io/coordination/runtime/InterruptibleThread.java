@@ -7,14 +7,14 @@ package io.coordination.runtime;
 public final class InterruptibleThread {
 
     private final Thread thread = Thread.currentThread();
-    private int shields;
-    private boolean heldBack;
+    private int shieldCount;
+    private boolean isInterruptDeferred;
 
     /** Interrupts the thread. May be called from any thread. */
     void interrupt() {
         synchronized (this) {
-            if (shields > 0) {
-                heldBack = true;
+            if (shieldCount > 0) {
+                isInterruptDeferred = true;
             } else {
                 thread.interrupt();
             }
@@ -29,16 +29,16 @@ public final class InterruptibleThread {
     /** Starts deferring interrupts, including one that is already pending. Must be called on this thread. */
     public void shield() {
         synchronized (this) {
-            shields++;
-            heldBack |= Thread.interrupted();
+            shieldCount++;
+            isInterruptDeferred |= Thread.interrupted();
         }
     }
 
     /** Ends one {@link #shield}. Must be called on this thread. */
     public void unshield() {
         synchronized (this) {
-            if (--shields == 0 && heldBack) {
-                heldBack = false;
+            if (--shieldCount == 0 && isInterruptDeferred) {
+                isInterruptDeferred = false;
                 thread.interrupt();
             }
         }
@@ -55,9 +55,9 @@ public final class InterruptibleThread {
     }
 
     /** Discards a deferred interrupt, because the work that it was meant for has ended. */
-    void forget() {
+    void clearDeferredInterrupt() {
         synchronized (this) {
-            heldBack = false;
+            isInterruptDeferred = false;
         }
     }
 }

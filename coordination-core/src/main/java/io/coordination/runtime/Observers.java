@@ -12,24 +12,24 @@ public final class Observers<T> {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.runtime");
 
-    private final List<T> all;
+    private final List<T> observers;
 
     /** Creates an instance that notifies the observers in the given order. */
-    public Observers(List<T> all) {
-        this.all = List.copyOf(all);
+    public Observers(List<T> observers) {
+        this.observers = List.copyOf(observers);
     }
 
     /** Returns whether there are no observers, so that a hot path can skip creating an event. */
     public boolean isEmpty() {
-        return all.isEmpty();
+        return observers.isEmpty();
     }
 
     /** Notifies all observers synchronously. */
-    public void tell(Consumer<? super T> news) {
-        for (int i = 0; i < all.size(); i++) {
-            T observer = all.get(i);
+    public void tell(Consumer<? super T> event) {
+        for (int i = 0; i < observers.size(); i++) {
+            T observer = observers.get(i);
             try {
-                news.accept(observer);
+                event.accept(observer);
             } catch (RuntimeException | LinkageError | StackOverflowError failure) {
                 log.error("An observer has failed; the remaining observers are still notified: {}", observer, failure);
             }

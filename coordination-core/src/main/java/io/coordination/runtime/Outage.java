@@ -12,7 +12,7 @@ import org.slf4j.Logger;
  */
 public final class Outage {
 
-    private static final long TOLERATED = Duration.ofSeconds(3).toNanos();
+    private static final long WARNING_DELAY = Duration.ofSeconds(3).toNanos();
 
     private final String work;
     private final String store;
@@ -33,7 +33,7 @@ public final class Outage {
     }
 
     public void failed(Throwable failure, long now) {
-        if (warnAt.accumulateAndGet(now + TOLERATED, Math::min) <= now && !hasWarned.getAndSet(true)) {
+        if (warnAt.accumulateAndGet(now + WARNING_DELAY, Math::min) <= now && !hasWarned.getAndSet(true)) {
             log.warn("{} is waiting for the {} and will retry: {}", work, store, failure.toString());
         }
         log.debug("{} failed to use the {}", work, store, failure);

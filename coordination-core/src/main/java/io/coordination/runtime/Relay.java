@@ -18,7 +18,7 @@ final class Relay implements Executor {
 
     private final Executor threads;
     private final Queue<Runnable> waiting = new ConcurrentLinkedQueue<>();
-    private final AtomicBoolean isNextCalled = new AtomicBoolean();
+    private final AtomicBoolean isWorkerStarting = new AtomicBoolean();
 
     Relay(Executor threads) {
         this.threads = threads;
@@ -27,18 +27,18 @@ final class Relay implements Executor {
     @Override
     public void execute(Runnable task) {
         waiting.add(task);
-        callNext();
+        startNextWorker();
     }
 
-    private void callNext() {
-        if (waiting.isEmpty() || !isNextCalled.compareAndSet(false, true)) {
+    private void startNextWorker() {
+        if (waiting.isEmpty() || !isWorkerStarting.compareAndSet(false, true)) {
             return;
         }
         try {
             threads.execute(this::runNext);
-        } catch (RuntimeException | Error refused) {
-            isNextCalled.set(false);
-            log.warn("No thread is available for application callbacks. Running them on the calling thread.", refused);
+        } catch (RuntimeException | Error rejected) {
+            isWorkerStarting.set(false);
+            log.warn("No thread is available for application callbacks. Running them on the calling thread.", rejected);
             for (Runnable task = waiting.poll(); task != null; task = waiting.poll()) {
                 task.run();
             }
@@ -46,11 +46,11 @@ final class Relay implements Executor {
     }
 
     private void runNext() {
-        Runnable mine = waiting.poll();
-        isNextCalled.set(false);
-        callNext();
-        if (mine != null) {
-            mine.run();
+        Runnable ownTask = waiting.poll();
+        isWorkerStarting.set(false);
+        startNextWorker();
+        if (ownTask != null) {
+            ownTask.run();
         }
     }
 }

@@ -12,7 +12,7 @@ public final class RunningBody {
     private final Thread thread = Thread.currentThread();
     private final InterruptibleThread interruptible;
     private final @Nullable RunningBody outer;
-    private boolean left;
+    private boolean hasEnded;
     private boolean interrupted;
 
     /** Creates work that may be interrupted at any time. */
@@ -51,7 +51,7 @@ public final class RunningBody {
     /** {@return the stack trace of the work for logging, or null if it has ended} May be called from any thread. */
     public @Nullable Throwable stack() {
         synchronized (this) {
-            if (left) {
+            if (hasEnded) {
                 return null;
             }
             Throwable stack = new Throwable("Not a failure: the current stack trace of the thread");
@@ -64,7 +64,7 @@ public final class RunningBody {
     public boolean isIdle() {
         synchronized (this) {
             Thread.State state = thread.getState();
-            return left || state == Thread.State.WAITING || state == Thread.State.TIMED_WAITING;
+            return hasEnded || state == Thread.State.WAITING || state == Thread.State.TIMED_WAITING;
         }
     }
 
@@ -89,7 +89,7 @@ public final class RunningBody {
     /** Interrupts the work, unless it has ended. May be called from any thread. */
     public void interrupt() {
         synchronized (this) {
-            if (!left) {
+            if (!hasEnded) {
                 interrupted = true;
                 interruptible.interrupt();
             }
@@ -103,12 +103,12 @@ public final class RunningBody {
     public void leave() {
         if (end()) {
             Thread.interrupted();
-            interruptible.forget();
+            interruptible.clearDeferredInterrupt();
         }
         // The cleared interrupt may have been meant for enclosing work
-        for (RunningBody around = outer; around != null; around = around.outer) {
-            if (around.isInterrupted()) {
-                around.interrupt();
+        for (RunningBody enclosing = outer; enclosing != null; enclosing = enclosing.outer) {
+            if (enclosing.isInterrupted()) {
+                enclosing.interrupt();
                 return;
             }
         }
@@ -117,7 +117,7 @@ public final class RunningBody {
     /** {@return whether the work was interrupted} */
     private boolean end() {
         synchronized (this) {
-            left = true;
+            hasEnded = true;
             return interrupted;
         }
     }

@@ -40,8 +40,8 @@ public final class SanitizingLogger extends LegacyAbstractLogger {
             Object @Nullable [] arguments,
             @Nullable Throwable failure) {
         LoggingEventBuilder line = target.atLevel(level);
-        if (line instanceof CallerBoundaryAware located) {
-            located.setCallerBoundary(getFullyQualifiedCallerName());
+        if (line instanceof CallerBoundaryAware boundaryAware) {
+            boundaryAware.setCallerBoundary(getFullyQualifiedCallerName());
         }
         line.setCause(failure == null ? null : SanitizedException.of(failure))
                 .log(

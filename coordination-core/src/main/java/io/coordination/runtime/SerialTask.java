@@ -48,27 +48,27 @@ public final class SerialTask {
         }
         try {
             executor.execute(this::runAll);
-        } catch (RuntimeException | Error noThread) {
+        } catch (RuntimeException | Error rejected) {
             synchronized (this) {
                 isRunning = false;
             }
-            failed(noThread);
+            failed(rejected);
         }
     }
 
     /** Requests a run after the given delay, unless an earlier run is already scheduled. */
-    public void requestAfter(Duration pause) {
-        long at = time.nanos() + pause.toNanos();
+    public void requestAfter(Duration delay) {
+        long at = time.nanos() + delay.toNanos();
         synchronized (this) {
             if (isStopped || timerAt <= at) {
                 return;
             }
             timerAt = at;
         }
-        Object unused = scheduler.at(at, () -> ring(at));
+        Object unused = scheduler.at(at, () -> onTimer(at));
     }
 
-    private void ring(long at) {
+    private void onTimer(long at) {
         synchronized (this) {
             if (timerAt != at) {
                 return;
@@ -111,13 +111,13 @@ public final class SerialTask {
 
     /** Starts no further runs until {@link #resume}. The returned future completes when the current run has ended. */
     public CompletableFuture<@Nullable Void> stop() {
-        CompletableFuture<@Nullable Void> end;
+        CompletableFuture<@Nullable Void> completion;
         synchronized (this) {
             isStopped = true;
-            end = stopped;
+            completion = stopped;
         }
         completeIfStopped();
-        return end;
+        return completion;
     }
 
     /** Starts accepting requests again. */
@@ -129,13 +129,13 @@ public final class SerialTask {
     }
 
     private void completeIfStopped() {
-        CompletableFuture<@Nullable Void> end;
+        CompletableFuture<@Nullable Void> completion;
         synchronized (this) {
             if (!isStopped || isRunning) {
                 return;
             }
-            end = stopped;
+            completion = stopped;
         }
-        end.complete(null);
+        completion.complete(null);
     }
 }

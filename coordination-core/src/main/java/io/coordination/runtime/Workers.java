@@ -29,11 +29,11 @@ public final class Workers {
     /**
      * {@return an executor with a bounded number of threads} It rejects tasks when its queue is full.
      *
-     * @param waiting the maximum number of queued tasks
+     * @param queueCapacity the maximum number of queued tasks
      */
-    public static ExecutorService atMost(int threads, int waiting, String name) {
+    public static ExecutorService atMost(int threads, int queueCapacity, String name) {
         ThreadPoolExecutor executor = new ThreadPoolExecutor(
-                threads, threads, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(waiting), numbered(name));
+                threads, threads, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(queueCapacity), numbered(name));
         executor.allowCoreThreadTimeOut(true);
         return executor;
     }

@@ -33,7 +33,7 @@ final class DefinitionRules {
                 problems.add(state + " is an end state, but " + transitions.size() + " transitions begin there. Remove them, or do not declare it as an end state.");
             }
         });
-        Set<S> reached = initial == null ? all.keySet() : reached(initial, all);
+        Set<S> reachable = initial == null ? all.keySet() : reachable(initial, all);
         all.forEach((state, transitions) -> {
             if (isNeverLeft(transitions) && !ends.isEmpty() && !ends.contains(state)) {
                 problems.add(state + " is never left, and is not one of the end states " + ends + ". Declare it as an end state, or add a transition from it.");
@@ -41,7 +41,7 @@ final class DefinitionRules {
             addShadowed(state, transitions, problems);
         });
         all.keySet().stream()
-                .filter(state -> !reached.contains(state))
+                .filter(state -> !reachable.contains(state))
                 .forEach(state -> problems.add(
                         state + " is never reached from " + initial + ". Add a transition, or remove it."));
         return problems;
@@ -67,16 +67,16 @@ final class DefinitionRules {
         }
     }
 
-    private static <S, E> Set<S> reached(S from, Map<S, List<Transition<S, E>>> all) {
-        Set<S> reached = new HashSet<>(Set.of(from));
-        Deque<S> open = new ArrayDeque<>(reached);
-        while (!open.isEmpty()) {
-            for (Transition<S, E> transition : all.getOrDefault(open.remove(), List.of())) {
-                if (reached.add(transition.to())) {
-                    open.add(transition.to());
+    private static <S, E> Set<S> reachable(S from, Map<S, List<Transition<S, E>>> all) {
+        Set<S> reachable = new HashSet<>(Set.of(from));
+        Deque<S> frontier = new ArrayDeque<>(reachable);
+        while (!frontier.isEmpty()) {
+            for (Transition<S, E> transition : all.getOrDefault(frontier.remove(), List.of())) {
+                if (reachable.add(transition.to())) {
+                    frontier.add(transition.to());
                 }
             }
         }
-        return reached;
+        return reachable;
     }
 }

@@ -39,9 +39,9 @@ final class History<S> {
 
     /** Returns the entries oldest first, without gaps. */
     List<TransitionRecord<S>> read() {
-        AtomicReferenceArray<TransitionRecord<S>> seen = ring;
-        List<TransitionRecord<S>> entries = IntStream.range(0, seen.length())
-                .mapToObj(seen::get)
+        AtomicReferenceArray<TransitionRecord<S>> snapshot = ring;
+        List<TransitionRecord<S>> entries = IntStream.range(0, snapshot.length())
+                .mapToObj(snapshot::get)
                 .filter(Objects::nonNull)
                 .sorted(Comparator.comparingLong(TransitionRecord::number))
                 .toList();

@@ -14,7 +14,7 @@ record MachineSettings(
         Scheduler scheduler,
         Executor workers,
         Observers<StateObserver> observers,
-        int mostWaiting,
+        int maximumWaiting,
         Duration waitAtMost,
         int history,
         Transactions transactions,

@@ -26,17 +26,17 @@ final class SharedState<S, E> {
      * A write that gets no response is retried, unless the caller has a transaction. It takes effect at most once,
      * because a stamp is never reused.
      */
-    private static final int ATTEMPTS = 3;
+    private static final int MAX_ATTEMPTS = 3;
 
-    private static final String NOTHING = "";
+    private static final String NO_STAMP = "";
 
-    /** Appended to the definition name to form the name of the {@link #aside} row. */
-    private static final String BEGUN = ", begun";
+    /** Appended to the definition name to form the name of the {@link #marker} row. */
+    private static final String MARKER_SUFFIX = ", begun";
 
     private static final SecureNonces NONCES = new SecureNonces();
 
     /** Tests whether another instance's definition has not been reported yet. */
-    private final Predicate<String> isNews;
+    private final Predicate<String> shouldReport;
 
     private final SharedStateStore store;
     private final StateDefinition<S, E> definition;
@@ -50,7 +50,7 @@ final class SharedState<S, E> {
      * transaction, because the database rolls the transaction back if the instance dies. Null if the store does not
      * take part in transactions or the definition has no recoveries.
      */
-    private final @Nullable SharedState<S, E> aside;
+    private final @Nullable SharedState<S, E> marker;
 
     private StoredState known;
 
@@ -58,24 +58,24 @@ final class SharedState<S, E> {
     private @Nullable RuntimeException failure;
 
     SharedState(
-            Predicate<String> isNews,
+            Predicate<String> shouldReport,
             SharedStateStore store,
             StateDefinition<S, E> definition,
             String machine,
             String key,
             @Nullable Lease lease) {
-        this.isNews = isNews;
+        this.shouldReport = shouldReport;
         this.store = store;
         this.definition = definition;
         this.names = definition.stored();
         this.machine = machine;
         this.key = Objects.requireNonNull(key, "key");
         this.lease = lease;
-        this.known = nothing();
-        SharedStateStore alone = store.outsideOfTransactions();
-        this.aside = alone == store || !definition.hasRecoveries()
+        this.known = initialStoredState();
+        SharedStateStore nonTransactionalStore = store.outsideOfTransactions();
+        this.marker = nonTransactionalStore == store || !definition.hasRecoveries()
                 ? null
-                : new SharedState<>(isNews, alone, definition, machine + BEGUN, key, lease);
+                : new SharedState<>(shouldReport, nonTransactionalStore, definition, machine + MARKER_SUFFIX, key, lease);
     }
 
     String name() {
@@ -94,8 +94,8 @@ final class SharedState<S, E> {
      * Reports whether the latest write was committed, either when the caller's transaction ends or immediately if there
      * is none.
      */
-    void afterTransaction(Consumer<Boolean> stays) {
-        store.afterTransaction(stays);
+    void afterTransaction(Consumer<Boolean> committed) {
+        store.afterTransaction(committed);
     }
 
     /** Rethrows, once, the exception that the store threw in the caller's transaction. */
@@ -110,22 +110,22 @@ final class SharedState<S, E> {
     // ---- reading
 
     /** Reads the state, and undoes the actions of any instance that died before changing it. */
-    Present<S> load() {
+    VersionedState<S> load() {
         failure = null;
         try {
             known = read();
             Pending pending = known.pending();
-            if (pending != null && pending.isOver()) {
+            if (pending != null && pending.isExpired()) {
                 recover(pending);
             }
-            if (aside != null) {
-                aside.known = aside.read();
-                recoverAside(aside);
+            if (marker != null) {
+                marker.known = marker.read();
+                recoverMarker(marker);
             }
         } catch (SharedStateException e) {
             throw e;
         } catch (Exception e) {
-            if (!isOfTheCaller(e)) {
+            if (!captureIfInTransaction(e)) {
                 throw new SharedStateException(
                         "The state of " + name() + " cannot be read: " + LogText.of(String.valueOf(e.getMessage())), e);
             }
@@ -133,15 +133,15 @@ final class SharedState<S, E> {
         if (failure != null) {
             throw failure;
         }
-        return new Present<>(state(), known.version());
+        return new VersionedState<>(state(), known.version());
     }
 
     private StoredState read() throws Exception {
         StoredState stored = store.load(machine, key);
         if (stored == null) {
-            return nothing();
+            return initialStoredState();
         }
-        if (!stored.definition().equals(definition.digest()) && isNews.test(stored.definition())) {
+        if (!stored.definition().equals(definition.digest()) && shouldReport.test(stored.definition())) {
             log.warn(
                     "{} was last changed by an instance with another definition." + " This is expected during an update; otherwise, incompatible instances are running" + " together.",
                     name());
@@ -149,10 +149,10 @@ final class SharedState<S, E> {
         return stored;
     }
 
-    private StoredState nothing() {
+    private StoredState initialStoredState() {
         S initial = definition.initial();
         return new StoredState(
-                names.label(initial), 0, 0, names.id(NOTHING, initial), NOTHING, definition.digest(), null);
+                names.label(initial), 0, 0, names.id(NO_STAMP, initial), NO_STAMP, definition.digest(), null);
     }
 
     private S state() {
@@ -191,34 +191,34 @@ final class SharedState<S, E> {
         }
         S to = transition.to();
         StoredState next = with(new Pending(names.label(to), recovery.after()), names.id(nonce(), to));
-        WriteOutcome begun = aside != null && store.isInTransaction() ? beginAside(aside, next) : write(next);
+        WriteOutcome beginOutcome = marker != null && store.isInTransaction() ? beginWithMarker(marker, next) : write(next);
         // Even if the write succeeded, no action has run yet.
-        return begun.status() == TransitionStatus.UNKNOWN
-                ? new WriteOutcome(TransitionStatus.REJECTED, begun.cause())
-                : begun;
+        return beginOutcome.status() == TransitionStatus.UNKNOWN
+                ? new WriteOutcome(TransitionStatus.REJECTED, beginOutcome.cause())
+                : beginOutcome;
     }
 
-    private WriteOutcome beginAside(SharedState<S, E> row, StoredState next) {
-        WriteOutcome begun = row.write(next);
-        if (begun.isWritten()) {
-            store.afterTransaction(stays -> {
+    private WriteOutcome beginWithMarker(SharedState<S, E> row, StoredState next) {
+        WriteOutcome beginOutcome = row.write(next);
+        if (beginOutcome.isWritten()) {
+            store.afterTransaction(committed -> {
                 Pending pending = row.known.pending();
-                if (!stays && pending != null) {
+                if (!committed && pending != null) {
                     // Expire the marker immediately, so that the next request undoes the actions.
                     row.rewrite(new Pending(pending.to(), Duration.ZERO));
                 }
             });
         }
-        return begun;
+        return beginOutcome;
     }
 
     /**
-     * Returns the change that an instance has begun, or null if there is none. The {@link #aside} row applies until the
+     * Returns the change that an instance has begun, or null if there is none. The {@link #marker} row applies until the
      * state changes.
      */
     private @Nullable Pending pending() {
-        return known.pending() == null && aside != null && aside.known.version() >= known.version()
-                ? aside.known.pending()
+        return known.pending() == null && marker != null && marker.known.version() >= known.version()
+                ? marker.known.pending()
                 : known.pending();
     }
 
@@ -231,11 +231,11 @@ final class SharedState<S, E> {
                 names.label(transition.to()), known.version() + 1, token(), id, id, definition.digest(), null));
     }
 
-    void leave() {
+    void clearPending() {
         if (known.pending() != null) {
             rewrite(null);
-        } else if (aside != null && aside.known.pending() != null) {
-            aside.rewrite(null);
+        } else if (marker != null && marker.known.pending() != null) {
+            marker.rewrite(null);
         }
     }
 
@@ -258,7 +258,7 @@ final class SharedState<S, E> {
         S from = state();
         S to = names.find(pending.to(), known.stamp());
         Transition<S, E> transition = definition.from(from).stream()
-                .filter(each -> each.recovery() != null && each.to().equals(to))
+                .filter(candidate -> candidate.recovery() != null && candidate.to().equals(to))
                 .findFirst()
                 .orElse(null);
         Recovery<S, E> recovery = transition == null ? null : transition.recovery();
@@ -277,19 +277,19 @@ final class SharedState<S, E> {
                         : "Its actions are being undone.");
         if (transition != null && recovery != null) {
             recovery.work()
-                    .run(Context.withoutRollback(
+                    .run(DefaultTransitionContext.withoutRollback(
                             key, from, transition.to(), transition.event(), "A recovery action must not register a rollback."));
         }
-        leave();
+        clearPending();
     }
 
     /**
      * Writes the state first. If the other instance was merely slow, either its change is rejected later, or this write
      * is rejected and nothing is undone here.
      */
-    private void recoverAside(SharedState<S, E> row) throws Exception {
+    private void recoverMarker(SharedState<S, E> row) throws Exception {
         Pending pending = pending();
-        if (known.pending() != null || pending == null || !pending.isOver()) {
+        if (known.pending() != null || pending == null || !pending.isExpired()) {
             return;
         }
         if (write(with(null)).isWritten()) {
@@ -303,38 +303,38 @@ final class SharedState<S, E> {
 
     /** Writes the state and determines the outcome, even if the store did not respond. */
     private WriteOutcome write(StoredState next) {
-        Exception unanswered = null;
-        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+        Exception writeFailure = null;
+        for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
             try {
                 if (store.replace(machine, key, known.stamp(), next)) {
                     known = next;
                     return WriteOutcome.WRITTEN;
                 }
-                return unanswered == null ? refusal(next) : resolved(next);
+                return writeFailure == null ? refusal(next) : resolved(next);
             } catch (Exception e) {
-                if (isOfTheCaller(e)) {
+                if (captureIfInTransaction(e)) {
                     return new WriteOutcome(TransitionStatus.REJECTED, e);
                 }
-                unanswered = e;
+                writeFailure = e;
             }
         }
-        return withdraw(next, unanswered);
+        return withdraw(next, writeFailure);
     }
 
     /**
      * Rewrites the current state. If that succeeds, the unconfirmed write can never take effect, because it expects the
      * previous stamp.
      */
-    private WriteOutcome withdraw(StoredState unansweredState, @Nullable Exception unanswered) {
-        StoredState present = with(known.pending());
+    private WriteOutcome withdraw(StoredState unconfirmedState, @Nullable Exception writeFailure) {
+        StoredState current = with(known.pending());
         try {
-            if (!store.replace(machine, key, known.stamp(), present)) {
-                return resolved(unansweredState);
+            if (!store.replace(machine, key, known.stamp(), current)) {
+                return resolved(unconfirmedState);
             }
-            known = present;
-            return new WriteOutcome(TransitionStatus.REJECTED, unanswered);
-        } catch (Exception stillUnanswered) {
-            return new WriteOutcome(TransitionStatus.UNKNOWN, unanswered);
+            known = current;
+            return new WriteOutcome(TransitionStatus.REJECTED, writeFailure);
+        } catch (Exception ex) {
+            return new WriteOutcome(TransitionStatus.UNKNOWN, writeFailure);
         }
     }
 
@@ -343,7 +343,7 @@ final class SharedState<S, E> {
      * case: the database may have rolled back the transaction with the failed statement, and the remainder would be
      * committed on its own.
      */
-    private boolean isOfTheCaller(Exception thrown) {
+    private boolean captureIfInTransaction(Exception thrown) {
         if (!store.isInTransaction()) {
             return false;
         }
@@ -378,7 +378,7 @@ final class SharedState<S, E> {
     }
 
     private StoredState with(@Nullable Pending change) {
-        return with(change, StateNames.again(nonce(), known.stamp()));
+        return with(change, StateNames.idForSameState(nonce(), known.stamp()));
     }
 
     private StoredState with(@Nullable Pending change, String stamp) {

@@ -38,8 +38,8 @@ public interface SharedStateStore {
      * Reports, exactly once, whether the calling thread's latest write was committed: after the caller's transaction,
      * or immediately if there is none.
      */
-    default void afterTransaction(Consumer<Boolean> stays) {
-        stays.accept(true);
+    default void afterTransaction(Consumer<Boolean> callback) {
+        callback.accept(true);
     }
 
     /**

@@ -23,13 +23,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SharedStates {
 
-    private static final int MOST_OTHERS = 100;
+    private static final int MAX_REPORTED_DEFINITIONS = 100;
 
     private final StateManagers managers;
     private final SharedStateStore store;
 
     /** The definitions of other instances that have already been reported. */
-    private final Set<String> others = ConcurrentHashMap.newKeySet();
+    private final Set<String> reportedDefinitions = ConcurrentHashMap.newKeySet();
 
     public SharedStates(StateManagers managers, SharedStateStore store) {
         this.managers = managers;
@@ -61,12 +61,12 @@ public final class SharedStates {
         if (!problems.isEmpty()) {
             throw new InvalidDefinitionException(definition.name(), problems);
         }
-        SharedState<S, E> shared = new SharedState<>(this::isNews, store, definition, definition.name(), key, lease);
+        SharedState<S, E> shared = new SharedState<>(this::shouldReport, store, definition, definition.name(), key, lease);
         return new StateMachine<>(shared.name(), definition, managers.settings, shared.load(), shared);
     }
 
     /** Whether the use of this definition by another instance has not been reported yet. */
-    private boolean isNews(String definition) {
-        return others.size() < MOST_OTHERS && others.add(definition);
+    private boolean shouldReport(String definition) {
+        return reportedDefinitions.size() < MAX_REPORTED_DEFINITIONS && reportedDefinitions.add(definition);
     }
 }

@@ -78,7 +78,7 @@ public final class StateDefinition<S, E> {
     }
 
     boolean hasRecoveries() {
-        return transitions.values().stream().flatMap(List::stream).anyMatch(way -> way.recovery() != null);
+        return transitions.values().stream().flatMap(List::stream).anyMatch(candidate -> candidate.recovery() != null);
     }
 
     List<Transition<S, E>> from(S state) {
@@ -90,29 +90,29 @@ public final class StateDefinition<S, E> {
         return toMermaid(String::valueOf);
     }
 
-    private String toMermaid(Function<Object, String> texts) {
+    private String toMermaid(Function<Object, String> formatter) {
         Map<S, String> ids = new LinkedHashMap<>();
         states().forEach(state -> ids.put(state, "s" + ids.size()));
         StringBuilder text = new StringBuilder("stateDiagram-v2\n");
-        ids.forEach((state, id) -> text.append("    " + id + " : " + plain(texts.apply(state)) + "\n"));
+        ids.forEach((state, id) -> text.append("    " + id + " : " + sanitize(formatter.apply(state)) + "\n"));
         text.append("    [*] --> " + ids.get(initial) + "\n");
-        transitions.forEach((from, all) -> all.forEach(each ->
-                text.append("    " + ids.get(from) + " --> " + ids.get(each.to()) + label(each, texts) + "\n")));
+        transitions.forEach((from, outgoingTransitions) -> outgoingTransitions.forEach(outgoing ->
+                text.append("    " + ids.get(from) + " --> " + ids.get(outgoing.to()) + label(outgoing, formatter) + "\n")));
         ends.forEach(end -> text.append("    " + ids.get(end) + " --> [*]\n"));
         return text.toString();
     }
 
-    private static <S, E> String label(Transition<S, E> transition, Function<Object, String> texts) {
+    private static <S, E> String label(Transition<S, E> transition, Function<Object, String> formatter) {
         String conditions =
                 transition.conditions().stream().map(Transition.Condition::name).collect(Collectors.joining(" and "));
         @Nullable E event = transition.event();
         String label =
-                (event == null ? "" : texts.apply(event)) + (conditions.isEmpty() ? "" : " [" + conditions + "]");
-        return label.isBlank() ? "" : " : " + plain(label.strip());
+                (event == null ? "" : formatter.apply(event)) + (conditions.isEmpty() ? "" : " [" + conditions + "]");
+        return label.isBlank() ? "" : " : " + sanitize(label.strip());
     }
 
     /** Removes the characters that have a special meaning in Mermaid. */
-    private static String plain(String text) {
+    private static String sanitize(String text) {
         return text.replaceAll("[:;#\\p{Cntrl}]", " ");
     }
 

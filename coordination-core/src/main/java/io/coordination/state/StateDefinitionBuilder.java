@@ -50,21 +50,21 @@ public final class StateDefinitionBuilder<S, E> {
      */
     public StateDefinitionBuilder<S, E> transition(S from, S to, UnaryOperator<TransitionBuilder<S, E>> transition) {
         Objects.requireNonNull(to, "to");
-        of(Objects.requireNonNull(from, "from"))
+        transitionsFrom(Objects.requireNonNull(from, "from"))
                 .add(transition.apply(new TransitionBuilder<>()).build(to, false));
         return this;
     }
 
     /** Like {@link #transition(Object, Object, UnaryOperator)}, but without an event, conditions or actions. */
     public StateDefinitionBuilder<S, E> transition(S from, S to) {
-        return transition(from, to, plain -> plain);
+        return transition(from, to, builder -> builder);
     }
 
     /**
      * Adds an internal transition, which does not change the state. Its actions run, but listeners are not notified.
      */
     public StateDefinitionBuilder<S, E> internal(S state, UnaryOperator<TransitionBuilder<S, E>> transition) {
-        of(Objects.requireNonNull(state, "state"))
+        transitionsFrom(Objects.requireNonNull(state, "state"))
                 .add(transition.apply(new TransitionBuilder<>()).build(state, true));
         return this;
     }
@@ -77,53 +77,53 @@ public final class StateDefinitionBuilder<S, E> {
     @SuppressWarnings("varargs") // the array is only read
     public final StateDefinitionBuilder<S, E> transitionFromAny(
             S to, UnaryOperator<TransitionBuilder<S, E>> transition, S... except) {
-        Set<S> others = new LinkedHashSet<>(Arrays.asList(except));
-        others.add(to);
-        fromAny.add(new FromAny<>(transition.apply(new TransitionBuilder<>()).build(to, false), others));
+        Set<S> excluded = new LinkedHashSet<>(Arrays.asList(except));
+        excluded.add(to);
+        fromAny.add(new FromAny<>(transition.apply(new TransitionBuilder<>()).build(to, false), excluded));
         return this;
     }
 
-    private List<Transition<S, E>> of(S state) {
-        return declared.computeIfAbsent(state, first -> new ArrayList<>());
+    private List<Transition<S, E>> transitionsFrom(S state) {
+        return declared.computeIfAbsent(state, key -> new ArrayList<>());
     }
 
     /** Returns the definition, or throws an {@link InvalidDefinitionException} that lists all problems. */
     public StateDefinition<S, E> build() {
-        S begin = initial;
-        Map<S, List<Transition<S, E>>> all = all(begin);
-        List<String> problems = DefinitionRules.problems(begin, ends, declared, all);
-        if (begin == null || !problems.isEmpty()) {
+        S initialState = initial;
+        Map<S, List<Transition<S, E>>> all = all(initialState);
+        List<String> problems = DefinitionRules.problems(initialState, ends, declared, all);
+        if (initialState == null || !problems.isEmpty()) {
             throw new InvalidDefinitionException(name, problems);
         }
-        Map<S, List<Transition<S, E>>> fixed = new LinkedHashMap<>();
-        all.forEach((state, transitions) -> fixed.put(state, List.copyOf(transitions)));
+        Map<S, List<Transition<S, E>>> immutable = new LinkedHashMap<>();
+        all.forEach((state, transitions) -> immutable.put(state, List.copyOf(transitions)));
         // Keep the declaration order, because it is part of the digest that instances compare
-        Set<S> inOrder = new LinkedHashSet<>(ends);
+        Set<S> orderedEnds = new LinkedHashSet<>(ends);
         all.forEach((state, transitions) -> {
             if (ends.isEmpty() && DefinitionRules.isNeverLeft(transitions)) {
-                inOrder.add(state);
+                orderedEnds.add(state);
             }
         });
         return new StateDefinition<>(
-                name, begin, Collections.unmodifiableSet(inOrder), Collections.unmodifiableMap(fixed));
+                name, initialState, Collections.unmodifiableSet(orderedEnds), Collections.unmodifiableMap(immutable));
     }
 
     /** Adds the transitions from any state, and the states that have no transitions of their own. */
-    private Map<S, List<Transition<S, E>>> all(@Nullable S begin) {
+    private Map<S, List<Transition<S, E>>> all(@Nullable S initialState) {
         Map<S, List<Transition<S, E>>> all = new LinkedHashMap<>();
-        if (begin != null) {
-            all.put(begin, new ArrayList<>());
+        if (initialState != null) {
+            all.put(initialState, new ArrayList<>());
         }
         declared.forEach((state, transitions) ->
-                all.computeIfAbsent(state, first -> new ArrayList<>()).addAll(transitions));
+                all.computeIfAbsent(state, key -> new ArrayList<>()).addAll(transitions));
         Stream<S> targets = Stream.concat(
                         declared.values().stream().flatMap(List::stream),
                         fromAny.stream().map(FromAny::transition))
                 .map(Transition::to);
-        Stream.concat(targets, ends.stream()).forEach(state -> all.computeIfAbsent(state, first -> new ArrayList<>()));
+        Stream.concat(targets, ends.stream()).forEach(state -> all.computeIfAbsent(state, key -> new ArrayList<>()));
         all.forEach((state, transitions) -> fromAny.stream()
-                .filter(each -> !ends.contains(state) && !each.except.contains(state))
-                .forEach(each -> transitions.add(each.transition)));
+                .filter(candidate -> !ends.contains(state) && !candidate.except.contains(state))
+                .forEach(candidate -> transitions.add(candidate.transition)));
         return all;
     }
 }

@@ -9,13 +9,13 @@ final class StateLog implements StateObserver {
     private static final Logger log = SanitizingLogger.named("io.coordination.state");
 
     @Override
-    public void ended(AtomicStateManager<?, ?> of, TransitionRecord<?> transition) {
+    public void ended(AtomicStateManager<?, ?> manager, TransitionRecord<?> transition) {
         if (!log.isDebugEnabled()) {
             return;
         }
         log.debug(
                 "{}: {} from {} to {} on {}, version {}, in {}{}",
-                of.name(),
+                manager.name(),
                 transition.status(),
                 transition.from(),
                 transition.to(),
@@ -26,10 +26,10 @@ final class StateLog implements StateObserver {
     }
 
     @Override
-    public void notUndone(AtomicStateManager<?, ?> of, TransitionRecord<?> transition, Throwable failure) {
+    public void notUndone(AtomicStateManager<?, ?> manager, TransitionRecord<?> transition, Throwable failure) {
         log.error(
                 "{}: the actions of the transition from {} to {} could not be undone, so undo them by" + " hand. The state is still {}.",
-                of.name(),
+                manager.name(),
                 transition.from(),
                 transition.to(),
                 transition.from(),
@@ -37,7 +37,7 @@ final class StateLog implements StateObserver {
     }
 
     @Override
-    public void listenerFailed(AtomicStateManager<?, ?> of, Throwable failure) {
-        log.error("{}: a listener failed. The state change stands, and the other listeners are still notified.", of.name(), failure);
+    public void listenerFailed(AtomicStateManager<?, ?> manager, Throwable failure) {
+        log.error("{}: a listener failed. The state change stands, and the other listeners are still notified.", manager.name(), failure);
     }
 }

@@ -18,13 +18,13 @@ import org.jspecify.annotations.Nullable;
 final class StateMachine<S, E> implements AtomicStateManager<S, E> {
 
     /** The maximum number of transitions that may follow from one request. More are treated as a cycle. */
-    private static final int MOST_WITHIN = 100;
+    private static final int MAX_CHAINED_TRANSITIONS = 100;
 
     /**
      * The maximum number of states from which a request for a shared state is tried before it yields to the other
      * instances.
      */
-    private static final int MOST_ATTEMPTS = 4;
+    private static final int MAX_ATTEMPTS = 4;
 
     private final String name;
     private final StateDefinition<S, E> definition;
@@ -37,7 +37,7 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
     private final ReentrantLock turn = new ReentrantLock(true);
 
     private final AtomicInteger waiting = new AtomicInteger();
-    private volatile Present<S> present;
+    private volatile VersionedState<S> current;
     private volatile List<StateListener<S>> listeners = List.of();
 
     /** Created lazily, because there may be a very large number of machines. */
@@ -47,12 +47,12 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
      * Requests made by actions and listeners, which run after the current request. Guarded by the turn, as are the next
      * two fields.
      */
-    private @Nullable Deque<TransitionRequest<S, E>> within;
+    private @Nullable Deque<TransitionRequest<S, E>> deferred;
 
     private long number;
 
     /** True while guards are being evaluated, because guards must not request transitions. */
-    private boolean isAsking;
+    private boolean isEvaluatingGuards;
 
     /** Whether a transaction that changed the state was rolled back, so that the store has a different state. */
     private volatile boolean isStale;
@@ -61,12 +61,12 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
             String name,
             StateDefinition<S, E> definition,
             MachineSettings settings,
-            Present<S> present,
+            VersionedState<S> current,
             @Nullable SharedState<S, E> shared) {
         this.name = Objects.requireNonNull(name, "name");
         this.definition = definition;
         this.settings = settings;
-        this.present = present;
+        this.current = current;
         this.shared = shared;
     }
 
@@ -82,12 +82,12 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
 
     @Override
     public S state() {
-        return present.state();
+        return current.state();
     }
 
     @Override
     public long version() {
-        return present.version();
+        return current.version();
     }
 
     @Override
@@ -113,8 +113,8 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
 
     @Override
     public Subscription watch(StateListener<S> listener) {
-        changeListeners(all -> all.add(listener));
-        return () -> changeListeners(all -> all.remove(listener));
+        changeListeners(list -> list.add(listener));
+        return () -> changeListeners(list -> list.remove(listener));
     }
 
     private void changeListeners(Consumer<List<StateListener<S>>> change) {
@@ -127,7 +127,7 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
 
     @Override
     public String toString() {
-        Present<S> now = present;
+        VersionedState<S> now = current;
         return name + " is " + now.state() + ", version " + now.version();
     }
 
@@ -183,7 +183,7 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
                 return result(TransitionStatus.REJECTED, null, null);
             }
             TransitionResult<S> result = attempt(request);
-            followUp();
+            runDeferred();
             return result;
         } finally {
             turn.unlock();
@@ -196,7 +196,7 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
             return true;
         }
         try {
-            return waiting.incrementAndGet() <= settings.mostWaiting()
+            return waiting.incrementAndGet() <= settings.maximumWaiting()
                     && turn.tryLock(settings.waitAtMost().toNanos(), TimeUnit.NANOSECONDS);
         } finally {
             waiting.decrementAndGet();
@@ -204,45 +204,45 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
     }
 
     private void defer(TransitionRequest<S, E> request) {
-        if (isAsking) {
+        if (isEvaluatingGuards) {
             throw new IllegalStateException("A guard of " + name + " requested " + request + ". Guards must not change anything: make the request in an action.");
         }
-        within = within == null ? new ArrayDeque<>() : within;
-        within.add(request);
+        deferred = deferred == null ? new ArrayDeque<>() : deferred;
+        deferred.add(request);
     }
 
     /** Runs the requests made by actions and listeners, ahead of any waiting threads. */
-    private void followUp() {
-        for (int done = 0; within != null && !within.isEmpty(); done++) {
-            if (done == MOST_WITHIN) {
-                endCircle(within);
+    private void runDeferred() {
+        for (int done = 0; deferred != null && !deferred.isEmpty(); done++) {
+            if (done == MAX_CHAINED_TRANSITIONS) {
+                breakCycle(deferred);
                 break;
             }
-            TransitionRequest<S, E> next = within.remove();
+            TransitionRequest<S, E> next = deferred.remove();
             try {
                 next.complete(attempt(next));
             } catch (RuntimeException failure) {
                 next.fail(failure);
-                rejectWithin(0);
+                rejectDeferred(0);
                 throw failure;
             }
         }
-        within = null;
+        deferred = null;
     }
 
-    private void endCircle(Deque<TransitionRequest<S, E>> open) {
-        Throwable circle = new IllegalStateException("In " + name + ", " + MOST_WITHIN + " transitions have followed from one request, each requested by the previous transition." + " The next would be " + open.element() + ". This is treated as a cycle and stopped.");
+    private void breakCycle(Deque<TransitionRequest<S, E>> remaining) {
+        Throwable cycle = new IllegalStateException("In " + name + ", " + MAX_CHAINED_TRANSITIONS + " transitions have followed from one request, each requested by the previous transition." + " The next would be " + remaining.element() + ". This is treated as a cycle and stopped.");
         // The callback of a rejected request may add another request
-        while (!open.isEmpty()) {
-            open.remove().complete(result(TransitionStatus.REJECTED, null, circle));
-            settings.observers().tell(observer -> observer.listenerFailed(this, circle));
+        while (!remaining.isEmpty()) {
+            remaining.remove().complete(result(TransitionStatus.REJECTED, null, cycle));
+            settings.observers().tell(observer -> observer.listenerFailed(this, cycle));
         }
     }
 
     /** Rejects the deferred requests beyond the given count, because the actions that made them are being undone. */
-    private void rejectWithin(int before) {
-        while (within != null && within.size() > before) {
-            within.removeLast().complete(result(TransitionStatus.REJECTED, null, null));
+    private void rejectDeferred(int before) {
+        while (deferred != null && deferred.size() > before) {
+            deferred.removeLast().complete(result(TransitionStatus.REJECTED, null, null));
         }
     }
 
@@ -253,25 +253,25 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
             refresh(shared);
         }
         settings.observers().tell(observer -> observer.began(this));
-        long begun = settings.time().micros();
-        int before = within == null ? 0 : within.size();
-        Present<S> from;
+        long startedAt = settings.time().micros();
+        int before = deferred == null ? 0 : deferred.size();
+        VersionedState<S> from;
         TransitionResult<S> result;
         int attempts = 0;
         do {
-            from = present;
+            from = current;
             result = tryFrom(from, request);
-        } while (++attempts < MOST_ATTEMPTS && isWorthAnother(request, result));
+        } while (++attempts < MAX_ATTEMPTS && shouldRetry(request, result));
         if (!result.isDone()) {
-            rejectWithin(before);
+            rejectDeferred(before);
         }
-        settle(record(request, result, begun), from, present);
+        settle(record(request, result, startedAt), from, current);
         return result;
     }
 
-    private TransitionRecord<S> record(TransitionRequest<S, E> request, TransitionResult<S> result, long begun) {
-        TransitionRecord<S> entry = request.end(++number, result, begun, settings.time());
-        remember(entry);
+    private TransitionRecord<S> record(TransitionRequest<S, E> request, TransitionResult<S> result, long startedAt) {
+        TransitionRecord<S> entry = request.end(++number, result, startedAt, settings.time());
+        addToHistory(entry);
         settings.observers().tell(observer -> observer.ended(this, entry));
         for (Throwable failure : result.rollbackFailures()) {
             settings.observers().tell(observer -> observer.notUndone(this, entry, failure));
@@ -279,16 +279,16 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
         return entry;
     }
 
-    private TransitionResult<S> tryFrom(Present<S> from, TransitionRequest<S, E> request) {
+    private TransitionResult<S> tryFrom(VersionedState<S> from, TransitionRequest<S, E> request) {
         Transition<S, E> chosen;
-        isAsking = true;
+        isEvaluatingGuards = true;
         try {
             chosen = choose(request, from.state());
         } catch (Exception | Error failure) {
             // A failing guard has no result, so later guards are not evaluated.
             return result(TransitionStatus.GUARD_ERROR, request.target, failure);
         } finally {
-            isAsking = false;
+            isEvaluatingGuards = false;
         }
         if (chosen == null) {
             return refusal(request, from.state());
@@ -299,7 +299,7 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
                         TransitionStatus.COMMITTED, from.state(), chosen.to(), from.version() + 1, null, List.of())
                 : new TransitionAttempt<>(this, settings, shared, request, from).run(chosen, key());
         if (result.status() == TransitionStatus.COMMITTED) {
-            present = new Present<>(chosen.to(), result.version());
+            current = new VersionedState<>(chosen.to(), result.version());
         }
         return result;
     }
@@ -319,24 +319,24 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
     /**
      * Announces a change as soon as it is known to be committed. Reverts it if the caller's transaction is rolled back.
      */
-    private void settle(TransitionRecord<S> entry, Present<S> before, Present<S> now) {
+    private void settle(TransitionRecord<S> entry, VersionedState<S> before, VersionedState<S> now) {
         if (shared == null) {
             announce(entry, before, now);
             return;
         }
-        shared.afterTransaction(stays -> {
-            if (stays) {
+        shared.afterTransaction(committed -> {
+            if (committed) {
                 announce(entry, before, now);
             } else {
                 isStale = true;
                 // If one transaction made several changes, the first change is reverted first
-                present = present.version() > before.version() ? before : present;
+                current = current.version() > before.version() ? before : current;
             }
         });
         shared.throwFailure();
     }
 
-    private void announce(TransitionRecord<S> entry, Present<S> before, Present<S> now) {
+    private void announce(TransitionRecord<S> entry, VersionedState<S> before, VersionedState<S> now) {
         if (entry.status() != TransitionStatus.COMMITTED) {
             return;
         }
@@ -351,7 +351,7 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
     }
 
     /** Whether another instance has changed the state, so that the request may succeed from the new state. */
-    private boolean isWorthAnother(TransitionRequest<S, E> request, TransitionResult<S> result) {
+    private boolean shouldRetry(TransitionRequest<S, E> request, TransitionResult<S> result) {
         return switch (result.status()) {
             case NOT_PERMITTED, GUARD_REJECTED -> hasChangedElsewhere();
             case CONFLICT -> hasChangedElsewhere() && request.isRepeatable;
@@ -360,29 +360,29 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
     }
 
     private boolean hasChangedElsewhere() {
-        long before = present.version();
+        long before = current.version();
         try {
             if (shared != null) {
-                present = shared.load();
+                current = shared.load();
             }
         } catch (RuntimeException unavailable) {
             return false;
         }
-        return before != present.version();
+        return before != current.version();
     }
 
     private void refresh(SharedState<S, E> from) {
         // Reset the flag first, because another transaction may be rolled back during the load
         isStale = false;
         try {
-            present = from.load();
+            current = from.load();
         } catch (RuntimeException unavailable) {
             isStale = true;
             throw unavailable;
         }
     }
 
-    private void remember(TransitionRecord<S> entry) {
+    private void addToHistory(TransitionRecord<S> entry) {
         if (settings.history() == 0) {
             return;
         }
@@ -399,7 +399,7 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
     }
 
     private TransitionResult<S> result(TransitionStatus status, @Nullable S to, @Nullable Throwable cause) {
-        Present<S> now = present;
+        VersionedState<S> now = current;
         return new TransitionResult<>(status, now.state(), to, now.version(), cause, List.of());
     }
 }

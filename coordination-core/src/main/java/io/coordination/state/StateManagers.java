@@ -65,7 +65,7 @@ public final class StateManagers implements AutoCloseable {
             throw new IllegalArgumentException("\"" + name + "\" cannot be " + state + ", version " + version
                     + ": its definition has the states " + definition.states() + ".");
         }
-        return new StateMachine<>(name, definition, settings, new Present<>(state, version), null);
+        return new StateMachine<>(name, definition, settings, new VersionedState<>(state, version), null);
     }
 
     /** Rejects waiting and future requests. Running transitions continue. */

@@ -31,7 +31,7 @@ final class StateNames<S> {
     private static final int DIGEST_CHARACTERS = 12;
 
     /** The length of the column. */
-    private static final int LONGEST_LABEL = 255;
+    private static final int MAX_LABEL_LENGTH = 255;
 
     private final Map<S, String> digests = new LinkedHashMap<>();
     private final List<String> problems = new ArrayList<>();
@@ -61,8 +61,8 @@ final class StateNames<S> {
     }
 
     String label(S state) {
-        String label = hasText(state) ? state.toString() : String.valueOf(nameOf(state));
-        return label.length() <= LONGEST_LABEL ? label : label.substring(0, LONGEST_LABEL);
+        String label = overridesToString(state) ? state.toString() : String.valueOf(nameOf(state));
+        return label.length() <= MAX_LABEL_LENGTH ? label : label.substring(0, MAX_LABEL_LENGTH);
     }
 
     String id(String random, S state) {
@@ -70,7 +70,7 @@ final class StateNames<S> {
     }
 
     /** Returns the id for another write of the same state. */
-    static String again(String random, String id) {
+    static String idForSameState(String random, String id) {
         return random + id.substring(Math.min(id.length(), RANDOM_CHARACTERS));
     }
 
@@ -82,8 +82,8 @@ final class StateNames<S> {
         return labelled != null ? labelled : first(state -> label.equals(nameOf(state)));
     }
 
-    private @Nullable S first(Predicate<S> is) {
-        return digests.keySet().stream().filter(is).findFirst().orElse(null);
+    private @Nullable S first(Predicate<S> predicate) {
+        return digests.keySet().stream().filter(predicate).findFirst().orElse(null);
     }
 
     // ---- source code names
@@ -97,16 +97,16 @@ final class StateNames<S> {
             if (value instanceof Record) {
                 return nameOfRecord(value);
             }
-            return hasText(value) ? value.toString() : nameOfConstant(value);
+            return overridesToString(value) ? value.toString() : nameOfConstant(value);
         } catch (ReflectiveOperationException | RuntimeException inaccessible) {
-            return hasText(value) ? value.toString() : null;
+            return overridesToString(value) ? value.toString() : null;
         }
     }
 
     /** Whether the value's {@code toString} returns more than its class name and identity hash code. */
-    private static boolean hasText(Object value) {
-        String place = value.getClass().getName() + "@" + Integer.toHexString(System.identityHashCode(value));
-        return !place.equals(value.toString());
+    private static boolean overridesToString(Object value) {
+        String identityString = value.getClass().getName() + "@" + Integer.toHexString(System.identityHashCode(value));
+        return !identityString.equals(value.toString());
     }
 
     /** Formats the record like the default {@code toString} of a record. */

@@ -9,22 +9,22 @@ package io.coordination.state;
 public interface StateObserver {
 
     /** Called when a request is about to run, on the thread that runs and completes it. */
-    default void began(AtomicStateManager<?, ?> of) {}
+    default void began(AtomicStateManager<?, ?> manager) {}
 
     /**
      * Called when a request has completed. The caller's transaction may still be rolled back, which also reverts a
      * change to a shared state; see {@link #changed}.
      */
-    default void ended(AtomicStateManager<?, ?> of, TransitionRecord<?> transition) {}
+    default void ended(AtomicStateManager<?, ?> manager, TransitionRecord<?> transition) {}
 
     /**
      * Called when a state change is final. For a shared state changed in the caller's transaction, this is after the
      * commit.
      */
-    default void changed(AtomicStateManager<?, ?> of, TransitionRecord<?> transition) {}
+    default void changed(AtomicStateManager<?, ?> manager, TransitionRecord<?> transition) {}
 
     /** Called when an action could not be undone and needs manual intervention. */
-    default void notUndone(AtomicStateManager<?, ?> of, TransitionRecord<?> transition, Throwable failure) {}
+    default void notUndone(AtomicStateManager<?, ?> manager, TransitionRecord<?> transition, Throwable failure) {}
 
-    default void listenerFailed(AtomicStateManager<?, ?> of, Throwable failure) {}
+    default void listenerFailed(AtomicStateManager<?, ?> manager, Throwable failure) {}
 }

@@ -32,7 +32,7 @@ public record StoredState(
     /** A change whose actions have begun. If no time is left, the instance that began them is considered dead. */
     public record Pending(String to, Duration left) {
 
-        boolean isOver() {
+        boolean isExpired() {
             return left.isNegative() || left.isZero();
         }
     }

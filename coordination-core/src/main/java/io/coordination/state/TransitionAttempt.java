@@ -23,19 +23,19 @@ final class TransitionAttempt<S, E> {
     private final MachineSettings settings;
     private final @Nullable SharedState<S, E> shared;
     private final TransitionRequest<S, E> request;
-    private final Present<S> from;
+    private final VersionedState<S> from;
 
     /** The rollbacks of the actions, most recent first. Created lazily. */
     private @Nullable Deque<Work<S, E>> rollbacks;
 
-    private @Nullable Transition<S, E> begun;
+    private @Nullable Transition<S, E> startedTransition;
 
     TransitionAttempt(
             AtomicStateManager<S, E> machine,
             MachineSettings settings,
             @Nullable SharedState<S, E> shared,
             TransitionRequest<S, E> request,
-            Present<S> from) {
+            VersionedState<S> from) {
         this.machine = machine;
         this.settings = settings;
         this.shared = shared;
@@ -45,17 +45,17 @@ final class TransitionAttempt<S, E> {
 
     /** The caller updates its own state if the result is {@link TransitionStatus#COMMITTED}. */
     TransitionResult<S> run(Transition<S, E> transition, String key) {
-        WriteOutcome beginning =
+        WriteOutcome beginOutcome =
                 shared == null || transition.isInternal() ? WriteOutcome.WRITTEN : shared.begin(transition);
-        if (!beginning.isWritten()) {
-            return result(beginning.status(), transition, beginning.cause(), List.of());
+        if (!beginOutcome.isWritten()) {
+            return result(beginOutcome.status(), transition, beginOutcome.cause(), List.of());
         }
-        begun = transition;
+        startedTransition = transition;
         request.isRepeatable = transition.isRepeatable();
         // COMMITTED or TIMED_OUT, whichever comes first
         AtomicReference<@Nullable TransitionStatus> end = new AtomicReference<>();
-        Context<S, E> context = new Context<>(key, from.state(), transition.to(), request.event, this::remember);
-        Throwable failure = act(transition, context, end);
+        DefaultTransitionContext<S, E> context = new DefaultTransitionContext<>(key, from.state(), transition.to(), request.event, this::addRollback);
+        Throwable failure = runActions(transition, context, end);
         if (failure == null && end.compareAndSet(null, TransitionStatus.COMMITTED)) {
             WriteOutcome change =
                     shared == null || transition.isInternal() ? WriteOutcome.WRITTEN : shared.commit(transition);
@@ -71,29 +71,29 @@ final class TransitionAttempt<S, E> {
             boolean isUnknown = change.status() == TransitionStatus.UNKNOWN;
             return result(change.status(), transition, change.cause(), isUnknown ? List.of() : undo(context));
         }
-        List<Throwable> notUndone = undo(context);
-        boolean isLate = end.get() == TransitionStatus.TIMED_OUT;
-        if (failure instanceof InterruptedException && !isLate) {
+        List<Throwable> rollbackFailures = undo(context);
+        boolean hasTimedOut = end.get() == TransitionStatus.TIMED_OUT;
+        if (failure instanceof InterruptedException && !hasTimedOut) {
             // The interrupt was meant for the caller.
             InterruptibleThread.interruptAgain();
         }
         return result(
-                isLate ? TransitionStatus.TIMED_OUT : TransitionStatus.ACTION_FAILED, transition, failure, notUndone);
+                hasTimedOut ? TransitionStatus.TIMED_OUT : TransitionStatus.ACTION_FAILED, transition, failure, rollbackFailures);
     }
 
     private TransitionResult<S> result(
-            TransitionStatus status, Transition<S, E> to, @Nullable Throwable cause, List<Throwable> notUndone) {
+            TransitionStatus status, Transition<S, E> to, @Nullable Throwable cause, List<Throwable> rollbackFailures) {
         long version = from.version() + (status == TransitionStatus.COMMITTED ? 1 : 0);
-        return new TransitionResult<>(status, from.state(), to.to(), version, cause, notUndone);
+        return new TransitionResult<>(status, from.state(), to.to(), version, cause, rollbackFailures);
     }
 
     /** Returns the exception thrown by an action, or null if all actions completed. */
-    private @Nullable Throwable act(
-            Transition<S, E> transition, Context<S, E> context, AtomicReference<@Nullable TransitionStatus> end) {
+    private @Nullable Throwable runActions(
+            Transition<S, E> transition, DefaultTransitionContext<S, E> context, AtomicReference<@Nullable TransitionStatus> end) {
         if (transition.actions().isEmpty()) {
             return null;
         }
-        request.noteCall(settings.time());
+        request.recordFirstCall(settings.time());
         RunningBody body = new RunningBody();
         Scheduler.@Nullable Scheduled timeOut = transition.timeout() == null
                 ? null
@@ -105,7 +105,7 @@ final class TransitionAttempt<S, E> {
             for (Action<S, E> action : transition.actions()) {
                 action.work().run(context);
                 if (action.rollback() != null) {
-                    remember(action.rollback());
+                    addRollback(action.rollback());
                 }
             }
             return null;
@@ -129,15 +129,15 @@ final class TransitionAttempt<S, E> {
 
     // ---- rollback
 
-    private void remember(Work<S, E> rollback) {
+    private void addRollback(Work<S, E> rollback) {
         rollbacks = rollbacks == null ? new ArrayDeque<>(2) : rollbacks;
         rollbacks.push(rollback);
     }
 
-    private void undoIfRolledBack(Context<S, E> context) {
+    private void undoIfRolledBack(DefaultTransitionContext<S, E> context) {
         if (rollbacks != null && shared != null && shared.isInTransaction()) {
-            Object unused = settings.transactions().join(stays -> {
-                if (!stays) {
+            Object unused = settings.transactions().join(committed -> {
+                if (!committed) {
                     undoLater(context);
                 }
             });
@@ -148,13 +148,13 @@ final class TransitionAttempt<S, E> {
      * Returns the rollback failures. Inside a transaction, the rollback is deferred until the transaction ends, because
      * it would otherwise be rolled back itself.
      */
-    private List<Throwable> undo(Context<S, E> context) {
-        return rollbacks != null && settings.transactions().join(stays -> undoLater(context)) != null
+    private List<Throwable> undo(DefaultTransitionContext<S, E> context) {
+        return rollbacks != null && settings.transactions().join(committed -> undoLater(context)) != null
                 ? List.of()
                 : undoNow(context);
     }
 
-    private void undoLater(Context<S, E> context) {
+    private void undoLater(DefaultTransitionContext<S, E> context) {
         TransitionRecord<S> entry = Objects.requireNonNull(request.record);
         Runnable work = () -> undoNow(context)
                 .forEach(failure -> settings.observers().tell(observer -> observer.notUndone(machine, entry, failure)));
@@ -165,9 +165,9 @@ final class TransitionAttempt<S, E> {
         }
     }
 
-    private List<Throwable> undoNow(Context<S, E> context) {
-        List<Throwable> notUndone = new ArrayList<>();
-        Runnable putBack = settings.transactions().leaveEnded();
+    private List<Throwable> undoNow(DefaultTransitionContext<S, E> context) {
+        List<Throwable> rollbackFailures = new ArrayList<>();
+        Runnable restoreTransaction = settings.transactions().leaveEnded();
         // Interrupting the caller stops actions, but not their rollback.
         InterruptibleThread shield = new InterruptibleThread();
         shield.shield();
@@ -176,15 +176,15 @@ final class TransitionAttempt<S, E> {
                 try {
                     rollback.run(context);
                 } catch (Throwable failure) {
-                    notUndone.add(failure);
+                    rollbackFailures.add(failure);
                 }
             }
-            return notUndone;
+            return rollbackFailures;
         } finally {
             shield.unshield();
-            putBack.run();
-            if (shared != null && begun != null && begun.recovery() != null) {
-                shared.leave();
+            restoreTransaction.run();
+            if (shared != null && startedTransition != null && startedTransition.recovery() != null) {
+                shared.clearPending();
             }
         }
     }

@@ -13,7 +13,7 @@ public final class TransitionFailedException extends CoordinationException {
 
     TransitionFailedException(TransitionResult<?> result) {
         super(
-                "From " + result.from() + (result.to() == null ? "" : " to " + result.to()) + ": " + inWords(result),
+                "From " + result.from() + (result.to() == null ? "" : " to " + result.to()) + ": " + describe(result),
                 result.cause());
         this.result = result;
         result.rollbackFailures().forEach(this::addSuppressed);
@@ -23,7 +23,7 @@ public final class TransitionFailedException extends CoordinationException {
         return result;
     }
 
-    private static String inWords(TransitionResult<?> result) {
+    private static String describe(TransitionResult<?> result) {
         return switch (result.status()) {
             case NOT_PERMITTED -> "there is no such transition. Check canFire first, or add a transition.";
             case GUARD_REJECTED -> "a condition is not true.";

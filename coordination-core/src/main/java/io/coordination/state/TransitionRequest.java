@@ -39,7 +39,7 @@ final class TransitionRequest<S, E> {
         this.result = result;
     }
 
-    void noteCall(TimeSource time) {
+    void recordFirstCall(TimeSource time) {
         if (calledAt < 0) {
             calledAt = time.nanos();
         }
@@ -53,9 +53,9 @@ final class TransitionRequest<S, E> {
     Transition<S, E> choose(List<Transition<S, E>> transitions, String name, String key, S from, TimeSource time)
             throws Exception {
         for (int i = 0; i < transitions.size(); i++) {
-            Transition<S, E> each = transitions.get(i);
-            if (isFor(each) && (each.conditions().isEmpty() || isAllowed(each, name, key, from, time))) {
-                return each;
+            Transition<S, E> candidate = transitions.get(i);
+            if (isFor(candidate) && (candidate.conditions().isEmpty() || isAllowed(candidate, name, key, from, time))) {
+                return candidate;
             }
         }
         return null;
@@ -63,8 +63,8 @@ final class TransitionRequest<S, E> {
 
     private boolean isAllowed(Transition<S, E> transition, String name, String key, S from, TimeSource time)
             throws Exception {
-        noteCall(time);
-        TransitionContext<S, E> context = Context.withoutRollback(
+        recordFirstCall(time);
+        TransitionContext<S, E> context = DefaultTransitionContext.withoutRollback(
                 key, from, transition.to(), event, "A guard of " + name + " must not register a rollback.");
         for (Transition.Condition<S, E> condition : transition.conditions()) {
             if (!condition.guard().allows(context)) {

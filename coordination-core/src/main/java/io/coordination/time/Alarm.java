@@ -17,7 +17,7 @@ public final class Alarm {
     private final Scheduler scheduler;
     private final LongSupplier onRing;
     private final ReentrantLock lock = new ReentrantLock();
-    private volatile long setFor = NEVER;
+    private volatile long scheduledAt = NEVER;
     private Scheduler.@Nullable Scheduled scheduled;
     private boolean closed;
 
@@ -37,16 +37,16 @@ public final class Alarm {
 
     /** Ensures that the alarm rings no later than the given time on the scheduler's clock. */
     public void ringNoLaterThan(long nanos) {
-        if (nanos >= setFor) {
+        if (nanos >= scheduledAt) {
             return;
         }
         lock.lock();
         try {
-            if (nanos < setFor && !closed) {
+            if (nanos < scheduledAt && !closed) {
                 if (scheduled != null) {
                     scheduled.cancel();
                 }
-                setFor = nanos;
+                scheduledAt = nanos;
                 scheduled = scheduler.at(nanos, this::ring);
             }
         } finally {
@@ -70,7 +70,7 @@ public final class Alarm {
     private void ring() {
         lock.lock();
         try {
-            setFor = NEVER;
+            scheduledAt = NEVER;
             scheduled = null;
         } finally {
             lock.unlock();

@@ -17,7 +17,7 @@ public final class ProcessKey {
     private final KeyPair pair;
 
     /** Created when the first other process is found, so that a single instance starts faster. */
-    private @Nullable OwnCertificate certificate;
+    private @Nullable SingleCertificateKeyManager certificate;
 
     /** Generates a key pair, which is kept only in memory. */
     public ProcessKey() throws GeneralSecurityException {
@@ -42,7 +42,7 @@ public final class ProcessKey {
     public TlsPeer towards(String fingerprint, @Nullable Supplier<SSLEngine> certificates)
             throws GeneralSecurityException {
         if (certificate == null) {
-            certificate = new OwnCertificate(pair.getPrivate(), SelfSignedCertificate.of(pair));
+            certificate = new SingleCertificateKeyManager(pair.getPrivate(), SelfSignedCertificate.of(pair));
         }
         return new TlsPeer(certificate, new PinnedKey(fingerprint), certificates);
     }

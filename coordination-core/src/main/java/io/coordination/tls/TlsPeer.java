@@ -22,12 +22,12 @@ public final class TlsPeer {
     private final PinnedKey pinned;
     private final @Nullable Supplier<SSLEngine> certificates;
 
-    TlsPeer(OwnCertificate own, PinnedKey pinned, @Nullable Supplier<SSLEngine> certificates)
+    TlsPeer(SingleCertificateKeyManager keyManager, PinnedKey pinned, @Nullable Supplier<SSLEngine> certificates)
             throws GeneralSecurityException {
         this.pinned = pinned;
         this.certificates = certificates;
         context = SSLContext.getInstance(PROTOCOL);
-        context.init(new KeyManager[] {own}, new TrustManager[] {pinned}, null);
+        context.init(new KeyManager[] {keyManager}, new TrustManager[] {pinned}, null);
         // Sessions are never resumed, but a cache size of zero would mean no limit
         context.getClientSessionContext().setSessionCacheSize(1);
         context.getServerSessionContext().setSessionCacheSize(1);
@@ -57,9 +57,9 @@ public final class TlsPeer {
     }
 
     /** @param applicationProtocol the ALPN name, which makes the handshake fail if only one end has certificates */
-    private TlsSession pinnedSession(TlsSession.Side side, String content) throws SSLException {
+    private TlsSession pinnedSession(TlsSession.Side side, String applicationProtocol) throws SSLException {
         SSLParameters parameters = new SSLParameters(suites, new String[] {PROTOCOL});
-        parameters.setApplicationProtocols(new String[] {content});
+        parameters.setApplicationProtocols(new String[] {applicationProtocol});
         parameters.setAlgorithmConstraints(new FipsGroups());
         SSLEngine engine = context.createSSLEngine();
         engine.setSSLParameters(parameters);

@@ -101,9 +101,9 @@ public final class TlsSession {
                 break;
             } else if (result.getStatus() == Status.BUFFER_OVERFLOW) {
                 // The engine requires space for a whole record, even if only part of it has arrived
-                int room = engine.getSession().getApplicationBufferSize();
-                if (plain.remaining() < room) {
-                    plain = ByteBuffer.allocate(plain.position() + room).put(plain.flip());
+                int bufferSize = engine.getSession().getApplicationBufferSize();
+                if (plain.remaining() < bufferSize) {
+                    plain = ByteBuffer.allocate(plain.position() + bufferSize).put(plain.flip());
                     continue;
                 }
             } else if (!isEstablished) {
@@ -134,7 +134,7 @@ public final class TlsSession {
         }
         try {
             engine.beginHandshake();
-        } catch (UnsupportedOperationException otherProvider) {
+        } catch (UnsupportedOperationException unsupported) {
             // Such a provider updates its keys automatically after a number of records
             return;
         }
@@ -173,9 +173,9 @@ public final class TlsSession {
     }
 
     private void wrap(ByteBuffer plain) throws SSLException {
-        int room = engine.getSession().getPacketBufferSize();
-        if (records.remaining() < room) {
-            records = ByteBuffer.allocate(2 * records.position() + room).put(records.flip());
+        int bufferSize = engine.getSession().getPacketBufferSize();
+        if (records.remaining() < bufferSize) {
+            records = ByteBuffer.allocate(2 * records.position() + bufferSize).put(records.flip());
         }
         requireProgress(engine.wrap(plain, records));
     }

@@ -15,52 +15,52 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class ClosingTests {
 
-    private final CountDownLatch begun = new CountDownLatch(1);
-    private final CountDownLatch mayEnd = new CountDownLatch(1);
-    private final AtomicReference<String> end = new AtomicReference<>();
+    private final CountDownLatch started = new CountDownLatch(1);
+    private final CountDownLatch release = new CountDownLatch(1);
+    private final AtomicReference<String> outcome = new AtomicReference<>();
 
     @Test
-    void aHandlerEndsItsWork() throws InterruptedException {
+    void closeWaitsForARunningHandler() throws InterruptedException {
         CrossInstanceSynchronizer messages = start(Duration.ofMinutes(1));
         Thread closing = new Thread(messages::close);
         closing.start();
         while (closing.getState() != Thread.State.TIMED_WAITING) {
             Thread.onSpinWait();
         }
-        mayEnd.countDown();
+        release.countDown();
         closing.join();
-        assertThat(end).hasValue("done");
+        assertThat(outcome).hasValue("done");
     }
 
     @Test
-    void oneThatTakesTooLongIsInterrupted() throws InterruptedException {
+    void handlerExceedingTheTimeoutIsInterrupted() throws InterruptedException {
         start(Duration.ofMillis(10)).close();
-        while (end.get() == null) {
+        while (outcome.get() == null) {
             Thread.onSpinWait();
         }
-        assertThat(end).hasValue("interrupted");
+        assertThat(outcome).hasValue("interrupted");
     }
 
-    private CrossInstanceSynchronizer start(Duration farewell) throws InterruptedException {
-        CrossInstanceSynchronizer messages = new SynchronizerBuilder(new ProcessId("here", 1), new Texts())
-                .farewell(farewell)
+    private CrossInstanceSynchronizer start(Duration shutdownTimeout) throws InterruptedException {
+        CrossInstanceSynchronizer messages = new SynchronizerBuilder(new ProcessId("here", 1), new TextCodec())
+                .farewell(shutdownTimeout)
                 .build();
         messages.subscribe(Subscriber.of("seats", String.class, message -> {
-            begun.countDown();
+            started.countDown();
             try {
-                mayEnd.await();
-                end.set("done");
+                release.await();
+                outcome.set("done");
             } catch (InterruptedException interrupted) {
-                end.set("interrupted");
+                outcome.set("interrupted");
             }
         }));
         messages.start();
         Object unused = messages.publish("seats", "A-12");
-        begun.await();
+        started.await();
         return messages;
     }
 
-    private static final class Texts implements PayloadCodec {
+    private static final class TextCodec implements PayloadCodec {
 
         @Override
         public byte[] write(Object value) {

@@ -20,27 +20,27 @@ import java.util.SplittableRandom;
 final class Conversation {
 
     private static final int MESSAGES = 60;
-    private static final int MOST_STEPS = 100_000;
+    private static final int MAX_STEPS = 100_000;
     private static final String LEAVER = "c";
 
     private final long seed;
     private final SplittableRandom random;
     private final List<Member> members = new ArrayList<>();
-    private final BitSet ofLeaver = new BitSet();
-    private final boolean isToLeave;
+    private final BitSet sentByLeaver = new BitSet();
+    private final boolean willLeave;
     private boolean hasLeft;
     private int sent;
-    private int waited;
+    private int bufferedCount;
     private int refused;
-    private int repeated;
+    private int duplicates;
 
     Conversation(long seed) {
         this.seed = seed;
         random = new SplittableRandom(seed);
         List<String> names = List.of("a", "b", LEAVER, "d", "e").subList(0, 2 + random.nextInt(4));
-        int room = 1 + random.nextInt(20);
-        names.forEach(name -> members.add(new Member(name, new VectorClockManager<>(name, names, room))));
-        isToLeave = names.contains(LEAVER) && random.nextBoolean();
+        int capacity = 1 + random.nextInt(20);
+        names.forEach(name -> members.add(new Member(name, new VectorClockManager<>(name, names, capacity))));
+        willLeave = names.contains(LEAVER) && random.nextBoolean();
     }
 
     /**
@@ -49,62 +49,62 @@ final class Conversation {
      * @throws AssertionError if a member handled a message too early, twice or not at all
      */
     void run() {
-        for (int steps = 0; !isOver(); steps++) {
-            assertThat(steps).as("steps of seed %d", seed).isLessThan(MOST_STEPS);
+        for (int steps = 0; !isFinished(); steps++) {
+            assertThat(steps).as("steps of seed %d", seed).isLessThan(MAX_STEPS);
             Member member = members.get(random.nextInt(members.size()));
             if (sent < MESSAGES && random.nextInt(4) == 0) {
                 send(member);
-            } else if (isToLeave && !hasLeft && sent > MESSAGES / 2) {
+            } else if (willLeave && !hasLeft && sent > MESSAGES / 2) {
                 leave();
-            } else if (hasLeft && !member.knowsWhoLeft && random.nextInt(50) == 0) {
-                member.knowsWhoLeft = true;
+            } else if (hasLeft && !member.knowsOfDeparture && random.nextInt(50) == 0) {
+                member.knowsOfDeparture = true;
                 member.manager.remove(LEAVER).forEach(next -> handle(member, next));
-            } else if (!member.coming.isEmpty()) {
-                receive(member, member.coming.remove(random.nextInt(member.coming.size())));
+            } else if (!member.inFlight.isEmpty()) {
+                receive(member, member.inFlight.remove(random.nextInt(member.inFlight.size())));
             }
         }
         for (Member member : members) {
-            member.handled.or(ofLeaver);
+            member.handled.or(sentByLeaver);
             assertThat(member.handled.cardinality())
-                    .as("handled by %s", at(member))
+                    .as("handled by %s", describe(member))
                     .isEqualTo(sent);
             assertThat(member.manager.buffered())
-                    .as("buffered by %s", at(member))
+                    .as("buffered by %s", describe(member))
                     .isZero();
         }
     }
 
-    int waited() {
-        return waited;
+    int bufferedCount() {
+        return bufferedCount;
     }
 
     int refused() {
         return refused;
     }
 
-    int repeated() {
-        return repeated;
+    int duplicates() {
+        return duplicates;
     }
 
-    private boolean isOver() {
+    private boolean isFinished() {
         return sent == MESSAGES
-                && hasLeft == isToLeave
-                && members.stream().allMatch(member -> member.coming.isEmpty() && member.knowsWhoLeft == isToLeave);
+                && hasLeft == willLeave
+                && members.stream().allMatch(member -> member.inFlight.isEmpty() && member.knowsOfDeparture == willLeave);
     }
 
     private void leave() {
         hasLeft = true;
         members.removeIf(member -> member.name.equals(LEAVER));
-        members.forEach(member -> member.coming.removeIf(next -> ofLeaver.get(next.id) && random.nextBoolean()));
+        members.forEach(member -> member.inFlight.removeIf(next -> sentByLeaver.get(next.id) && random.nextBoolean()));
     }
 
     private void send(Member sender) {
-        Message message = new Message(sent++, sender.name, sender.manager.stamp(), (BitSet) sender.past.clone());
-        ofLeaver.set(message.id, sender.name.equals(LEAVER) && isToLeave);
+        Message message = new Message(sent++, sender.name, sender.manager.stamp(), (BitSet) sender.causalPast.clone());
+        sentByLeaver.set(message.id, sender.name.equals(LEAVER) && willLeave);
         sender.add(message);
         for (Member member : members) {
             for (int copies = member == sender ? 0 : 1 + random.nextInt(2); copies > 0; copies--) {
-                member.coming.add(message);
+                member.inFlight.add(message);
             }
         }
     }
@@ -116,59 +116,59 @@ final class Conversation {
             deliverable.messages().forEach(next -> handle(member, next));
         } else if (reception instanceof Buffered<Message> buffered) {
             assertThat(member.manager.clock().get(buffered.member()))
-                    .as("%s waits at %s for %s", message, at(member), buffered)
+                    .as("%s waits at %s for %s", message, describe(member), buffered)
                     .isLessThan(buffered.number());
-            waited++;
+            bufferedCount++;
         } else if (reception instanceof Duplicate<Message>) {
-            repeated++;
-        } else if (member.knowsWhoLeft && ofLeaver.get(message.id)) {
+            duplicates++;
+        } else if (member.knowsOfDeparture && sentByLeaver.get(message.id)) {
             assertThat(reception).isEqualTo(new Refused<>(Why.UNKNOWN_MEMBER));
         } else {
-            assertThat(reception).as("%s at %s", message, at(member)).isEqualTo(new Refused<>(Why.NO_ROOM));
-            member.coming.add(message);
+            assertThat(reception).as("%s at %s", message, describe(member)).isEqualTo(new Refused<>(Why.NO_ROOM));
+            member.inFlight.add(message);
             refused++;
         }
     }
 
     private void handle(Member member, Message message) {
         assertThat(member.handled.get(message.id))
-                .as("%s handled twice by %s", message, at(member))
+                .as("%s handled twice by %s", message, describe(member))
                 .isFalse();
-        BitSet missing = (BitSet) message.past.clone();
+        BitSet missing = (BitSet) message.causalPast.clone();
         missing.andNot(member.handled);
-        if (member.knowsWhoLeft) {
-            missing.andNot(ofLeaver);
+        if (member.knowsOfDeparture) {
+            missing.andNot(sentByLeaver);
         }
         assertThat(missing)
-                .as("not handled by %s before %s", at(member), message)
+                .as("not handled by %s before %s", describe(member), message)
                 .isEqualTo(new BitSet());
         member.add(message);
     }
 
-    private String at(Member member) {
+    private String describe(Member member) {
         return member.name + " with seed " + seed;
     }
 
     /**
      * A message in the simulation.
      *
-     * @param past all messages that happened before it
+     * @param causalPast all messages that happened before it
      */
-    private record Message(int id, String sender, VectorClock stamp, BitSet past) {}
+    private record Message(int id, String sender, VectorClock stamp, BitSet causalPast) {}
 
     private static final class Member {
 
         final String name;
         final VectorClockManager<Message> manager;
-        final List<Message> coming = new ArrayList<>();
+        final List<Message> inFlight = new ArrayList<>();
 
         /** The messages that this member has handled or sent. */
         final BitSet handled = new BitSet();
 
         /** The handled or sent messages, and all messages that happened before them. */
-        final BitSet past = new BitSet();
+        final BitSet causalPast = new BitSet();
 
-        boolean knowsWhoLeft;
+        boolean knowsOfDeparture;
 
         Member(String name, VectorClockManager<Message> manager) {
             this.name = name;
@@ -177,8 +177,8 @@ final class Conversation {
 
         void add(Message message) {
             handled.set(message.id);
-            past.or(message.past);
-            past.set(message.id);
+            causalPast.or(message.causalPast);
+            causalPast.set(message.id);
         }
     }
 }

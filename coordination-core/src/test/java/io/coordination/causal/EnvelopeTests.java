@@ -32,8 +32,8 @@ class EnvelopeTests {
     }
 
     @Test
-    void aDeadLetterThatIsGivenAgainSaysWhoHasAsked() throws MalformedMessageException {
-        Body written = Envelope.again("box-a/17#1", PAYLOAD);
+    void redeliveredDeadLetterIdentifiesTheRequest() throws MalformedMessageException {
+        Body written = Envelope.redelivery("box-a/17#1", PAYLOAD);
 
         assertThat(HexFormat.of().formatHex(written.bytes()))
                 .isEqualTo("006d657373616765" + "02" + "0a626f782d612f31372331" + "0422686922");
@@ -43,19 +43,19 @@ class EnvelopeTests {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "\"hi\"", "\0", "\0messag", "\0Message"})
-    void otherPayloadsAreGivenAsTheyAre(String payload) throws MalformedMessageException {
+    void otherPayloadsPassThroughUnchanged(String payload) throws MalformedMessageException {
         Published message = message(Body.of(payload.getBytes(StandardCharsets.UTF_8)));
         assertThat(Envelope.open(message, String.class)).isEqualTo(new Envelope(message.id(), message.payload(), null));
     }
 
     @Test
-    void messagesOfThisLibraryHaveNoEnvelope() throws MalformedMessageException {
+    void internalMessagesHaveNoEnvelope() throws MalformedMessageException {
         Published message = message(Envelope.durable(ID, PAYLOAD));
         assertThat(Envelope.open(message, Body.class)).isEqualTo(new Envelope(message.id(), message.payload(), null));
     }
 
     @Test
-    void aKindOfALaterVersionIsRefusedInWords() {
+    void unknownEnvelopeKindIsRejectedWithAnExplanation() {
         byte[] later = Envelope.durable(ID, PAYLOAD).bytes();
         later[8] = 3;
         assertThatThrownBy(() -> Envelope.open(message(Body.of(later)), String.class))

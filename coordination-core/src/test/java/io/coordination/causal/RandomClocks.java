@@ -13,7 +13,7 @@ final class RandomClocks {
 
     static final List<String> MEMBERS = List.of("a", "b", "c", "d", "e");
 
-    private static final int MOST_EVENTS = 2;
+    private static final int MAX_EVENTS = 2;
 
     private final VectorClock shared = VectorClock.among(MEMBERS);
     private final SplittableRandom random;
@@ -31,22 +31,22 @@ final class RandomClocks {
 
     Sample next() {
         Map<String, Long> counts = new TreeMap<>();
-        MEMBERS.forEach(member -> counts.put(member, (long) random.nextInt(MOST_EVENTS + 1)));
+        MEMBERS.forEach(member -> counts.put(member, (long) random.nextInt(MAX_EVENTS + 1)));
         return new Sample(clockOf(counts), counts);
     }
 
     private VectorClock clockOf(Map<String, Long> counts) {
-        Map<String, Long> some = new TreeMap<>(counts);
-        some.values().removeIf(count -> count == 0 && random.nextBoolean());
+        Map<String, Long> sparseCounts = new TreeMap<>(counts);
+        sparseCounts.values().removeIf(count -> count == 0 && random.nextBoolean());
         return switch (random.nextInt(4)) {
-            case 0 -> VectorClock.of(some);
-            case 1 -> VectorClock.parse(VectorClock.of(some).toString());
-            case 2 -> counted(VectorClock.empty(), some);
-            default -> counted(shared, some);
+            case 0 -> VectorClock.of(sparseCounts);
+            case 1 -> VectorClock.parse(VectorClock.of(sparseCounts).toString());
+            case 2 -> withCounts(VectorClock.empty(), sparseCounts);
+            default -> withCounts(shared, sparseCounts);
         };
     }
 
-    private static VectorClock counted(VectorClock from, Map<String, Long> counts) {
+    private static VectorClock withCounts(VectorClock from, Map<String, Long> counts) {
         VectorClock clock = from;
         for (Map.Entry<String, Long> entry : counts.entrySet()) {
             clock = clock.with(entry.getKey(), entry.getValue());

@@ -2,7 +2,7 @@ package io.coordination.causal;
 
 import io.coordination.ProcessId;
 import io.coordination.causal.SyncMessage.CutPart;
-import io.coordination.causal.SyncMessage.CutWanted;
+import io.coordination.causal.SyncMessage.CutRequest;
 import io.coordination.causal.SyncMessage.Digest;
 import io.coordination.causal.SyncMessage.Forgotten;
 import io.coordination.causal.SyncMessage.Phase;
@@ -10,7 +10,7 @@ import io.coordination.causal.SyncMessage.Presence;
 import io.coordination.causal.SyncMessage.Progress;
 import io.coordination.causal.SyncMessage.Published;
 import io.coordination.causal.SyncMessage.Range;
-import io.coordination.causal.SyncMessage.Wanted;
+import io.coordination.causal.SyncMessage.ResendRequest;
 import io.coordination.channel.Body;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -69,15 +69,15 @@ final class SyncSamples {
                                 new Progress(BOX_C, Presence.NOT_LINKED, 6, 5, 4, 3, 2),
                                 new Progress(BOX_A, Presence.LINKED, 200, 200, 198, 190, 180),
                                 new Progress(BOX_B, Presence.LINKED, 300, 301, 301, 301, 301),
-                                Progress.over(new ProcessId("box-b", MILLIS), 12))));
+                                Progress.terminated(new ProcessId("box-b", MILLIS), 12))));
         all.put("digest, has missed something", new Digest(0, 78, Phase.RESYNCING, List.of()));
         all.put("digest, leaves", new Digest(BOX_C.incarnation(), Long.MAX_VALUE, Phase.LEAVING, List.of()));
         all.put(
                 "wanted",
-                new Wanted(BOX_B, List.of(new Range(7, 7), new Range(9, 264), new Range(1_000, Long.MAX_VALUE))));
+                new ResendRequest(BOX_B, List.of(new Range(7, 7), new Range(9, 264), new Range(1_000, Long.MAX_VALUE))));
         all.put("forgotten", new Forgotten(BOX_A, 199));
-        all.put("cut wanted, first", new CutWanted(MILLIS << 10, 0, Map.of()));
-        all.put("cut wanted, next part", new CutWanted(-1, 341, Map.of(BOX_A, 3L, BOX_B, 4L)));
+        all.put("cut wanted, first", new CutRequest(MILLIS << 10, 0, Map.of()));
+        all.put("cut wanted, next part", new CutRequest(-1, 341, Map.of(BOX_A, 3L, BOX_B, 4L)));
         all.put("cut part", new CutPart(MILLIS << 10, 0, 1, Body.of(text("state"))));
         return all;
     }

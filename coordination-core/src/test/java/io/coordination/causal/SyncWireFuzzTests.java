@@ -10,14 +10,14 @@ class SyncWireFuzzTests {
             new WireFuzz(body -> SyncWriter.write(SyncSamples.BOX_A, SyncReader.read(SyncSamples.BOX_A, body)));
 
     @Test
-    void damagedMessagesAreReadOrRefused() {
-        fuzz.damaged(SyncSamples.all().values().stream()
+    void corruptedMessagesAreReadOrRejected() {
+        fuzz.fuzzWithMutations(SyncSamples.all().values().stream()
                 .map(message -> SyncWriter.write(SyncSamples.BOX_A, message))
                 .toList());
     }
 
     @Test
-    void nastyInputsAreRefusedForTheirReasonAndCostLittle() {
-        fuzz.nasty(WireLines.of(SyncWireFuzzTests.class, "wire-nasty.txt"));
+    void hostileInputsAreRejectedCheaplyWithAReason() {
+        fuzz.assertHostileInputsRejected(WireLines.of(SyncWireFuzzTests.class, "wire-nasty.txt"));
     }
 }

@@ -29,24 +29,24 @@ class SyncWireVersionTests {
     }
 
     @Test
-    void theyGoToTheDestinationOfVersion1() {
+    void messagesUseTheVersion1Destination() {
         assertThat(MessageReceiver.MESSAGES.name()).isEqualTo("messages");
     }
 
     @Test
     void version1IsRead() throws MalformedMessageException {
         SortedMap<String, SyncMessage> samples = SyncSamples.all();
-        for (Map.Entry<String, Body> kept : VERSION_1.entrySet()) {
-            if (!kept.getKey().equals(CUT)) {
-                assertThat(SyncReader.read(SyncSamples.BOX_A, kept.getValue()))
-                        .as(kept.getKey())
-                        .isEqualTo(samples.get(kept.getKey()));
+        for (Map.Entry<String, Body> recorded : VERSION_1.entrySet()) {
+            if (!recorded.getKey().equals(CUT)) {
+                assertThat(SyncReader.read(SyncSamples.BOX_A, recorded.getValue()))
+                        .as(recorded.getKey())
+                        .isEqualTo(samples.get(recorded.getKey()));
             }
         }
     }
 
     @Test
-    void everyKindIsKept() {
+    void everyKindHasARecordedSample() {
         assertThat(VERSION_1.values().stream().map(body -> (int) body.bytes()[0]))
                 .contains(
                         SyncWriter.PUBLISHED,

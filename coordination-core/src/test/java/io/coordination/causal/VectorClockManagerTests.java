@@ -13,13 +13,13 @@ import org.junit.jupiter.api.Test;
 
 class VectorClockManagerTests {
 
-    private static final int ROOM = 3;
+    private static final int CAPACITY = 3;
 
     private final VectorClockManager<String> self =
-            new VectorClockManager<>("self", List.of("self", "b", "c", "d"), ROOM);
+            new VectorClockManager<>("self", List.of("self", "b", "c", "d"), CAPACITY);
 
     @Test
-    void whatIsSentIsStampedWithWhatMayHaveBeenHandledBefore() {
+    void stampIncludesAllDeliverableMessages() {
         assertThat(self.stamp()).hasToString("self:1");
         receive("b", "b:1");
         receive("c", "c:2");
@@ -28,7 +28,7 @@ class VectorClockManagerTests {
     }
 
     @Test
-    void aMessageMayBeHandledOnceWhatItsSenderHadHandledWas() {
+    void messageIsDeliverableAfterItsDependencies() {
         assertThat(receive("b", "b:1,c:1")).isEqualTo(new Buffered<>("c", 1));
         assertThat(self.buffered()).isEqualTo(1);
         assertThat(receive("d", "d:1")).as("a message without dependencies").isEqualTo(handled("d:1"));
@@ -37,14 +37,14 @@ class VectorClockManagerTests {
     }
 
     @Test
-    void messagesOfAMemberAreHandledInTheOrderInWhichTheyWereSent() {
+    void messagesFromOneMemberAreDeliveredInSendOrder() {
         assertThat(receive("b", "b:3")).isEqualTo(new Buffered<>("b", 1));
         assertThat(receive("b", "b:2")).isEqualTo(new Buffered<>("b", 1));
         assertThat(receive("b", "b:1")).isEqualTo(handled("b:1", "b:2", "b:3"));
     }
 
     @Test
-    void aMessageThatMayBeHandledWakesThoseThatWaitedAndTheseOthers() {
+    void deliveryReleasesWaitingMessagesTransitively() {
         receive("d", "b:1,c:1,d:1");
         receive("d", "b:2,c:1,d:2");
         receive("c", "b:1,c:1");
@@ -53,7 +53,7 @@ class VectorClockManagerTests {
     }
 
     @Test
-    void aMessageThatWasThereBeforeIsNotTakenAgain() {
+    void duplicateMessageIsDetected() {
         receive("b", "b:1");
         receive("c", "c:2");
         self.stamp();
@@ -64,7 +64,7 @@ class VectorClockManagerTests {
     }
 
     @Test
-    void whatNamesAnUnknownMemberIsRefusedUntilItIsKnown() {
+    void messageNamingUnknownMemberIsRefusedUntilItIsAdded() {
         assertThat(receive("e", "e:1")).isEqualTo(new Refused<>(Why.UNKNOWN_MEMBER));
         assertThat(receive("b", "b:1,e:1")).isEqualTo(new Refused<>(Why.UNKNOWN_MEMBER));
         self.add("e");
@@ -74,7 +74,7 @@ class VectorClockManagerTests {
     }
 
     @Test
-    void whatCannotHaveHappenedIsRefused() {
+    void impossibleStampIsRefused() {
         self.stamp();
         assertThat(receive("b", "c:1")).as("the stamp does not count its own message").isEqualTo(new Refused<>(Why.IMPOSSIBLE));
         assertThat(receive("b", "b:1,self:2")).as("depends on a message that was never sent").isEqualTo(new Refused<>(Why.IMPOSSIBLE));
@@ -83,23 +83,23 @@ class VectorClockManagerTests {
     }
 
     @Test
-    void noMoreIsHeldBackThanThereIsRoomForAndNothingIsStuckForIt() {
+    void fullBufferRefusesMessagesWithoutGettingStuck() {
         receive("b", "b:3");
         receive("b", "b:2");
         receive("c", "b:1,c:1");
         assertThat(receive("b", "b:4")).isEqualTo(new Refused<>(Why.NO_ROOM));
         assertThat(receive("d", "c:1,d:1")).isEqualTo(new Refused<>(Why.NO_ROOM));
         assertThat(receive("b", "b:3")).as("held back").isEqualTo(new Duplicate<>());
-        assertThat(self.buffered()).isEqualTo(ROOM);
+        assertThat(self.buffered()).isEqualTo(CAPACITY);
         assertThat(receive("b", "b:1")).isEqualTo(handled("b:1", "b:2", "b:3", "b:1,c:1"));
         assertThat(receive("b", "b:4")).as("redelivered").isEqualTo(handled("b:4"));
     }
 
     @Test
-    void countsThatNobodyReachesHoldUpOnlyWhoeverSentThem() {
-        long most = Long.MAX_VALUE;
-        assertThat(receive("b", "b:" + most)).isEqualTo(new Buffered<>("b", 1));
-        assertThat(receive("b", "b:1,c:" + most + ",d:" + most)).isEqualTo(new Buffered<>("c", most));
+    void unreachableCountsBlockOnlyTheirSender() {
+        long max = Long.MAX_VALUE;
+        assertThat(receive("b", "b:" + max)).isEqualTo(new Buffered<>("b", 1));
+        assertThat(receive("b", "b:1,c:" + max + ",d:" + max)).isEqualTo(new Buffered<>("c", max));
         assertThat(receive("c", "c:1,d:1")).isEqualTo(new Buffered<>("d", 1));
         assertThat(receive("d", "d:1")).isEqualTo(handled("d:1", "c:1,d:1"));
         assertThat(self.remove("b")).isEmpty();
@@ -107,14 +107,14 @@ class VectorClockManagerTests {
     }
 
     @Test
-    void messagesThatWaitForEachOtherHoldUpNobodyElse() {
+    void mutuallyDependentMessagesDoNotBlockOthers() {
         assertThat(receive("b", "b:1,c:1")).isEqualTo(new Buffered<>("c", 1));
         assertThat(receive("c", "b:1,c:1")).isEqualTo(new Buffered<>("b", 1));
         assertThat(receive("d", "d:1")).isEqualTo(handled("d:1"));
     }
 
     @Test
-    void nobodyWaitsForAMemberThatHasLeft() {
+    void messagesDoNotWaitForDepartedMember() {
         receive("c", "c:1");
         receive("c", "c:3");
         receive("b", "b:1,c:2");
@@ -128,7 +128,7 @@ class VectorClockManagerTests {
 
     /** Another member may not know yet that c has left, and may still receive c's message. */
     @Test
-    void whatAMemberThatHasLeftSentStillHappenedBefore() {
+    void messagesOfDepartedMemberStayInCausalHistory() {
         VectorClockManager<String> other = new VectorClockManager<>("d", List.of("self", "c"));
         receive("c", "c:1");
         self.remove("c");
@@ -138,7 +138,7 @@ class VectorClockManagerTests {
     }
 
     @Test
-    void whoHasLeftDoesNotComeBackUnderTheSameName() {
+    void departedMemberCannotRejoinUnderSameName() {
         self.remove("c");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> self.add("c"))
@@ -149,23 +149,23 @@ class VectorClockManagerTests {
     }
 
     @Test
-    void thereIsRoomForAtLeastOneMessage() {
+    void capacityMustBeAtLeastOne() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new VectorClockManager<>("a", List.of(), 0))
                 .withMessageContaining("must be at least 1 message, but was 0");
     }
 
     @Test
-    void everyMemberHandlesEverythingInCausalOrder() {
+    void everyMemberDeliversAllMessagesInCausalOrder() {
         int waited = 0;
         int refused = 0;
         int repeated = 0;
         for (long seed = 0; seed < 500; seed++) {
             Conversation conversation = new Conversation(seed);
             conversation.run();
-            waited += conversation.waited();
+            waited += conversation.bufferedCount();
             refused += conversation.refused();
-            repeated += conversation.repeated();
+            repeated += conversation.duplicates();
         }
         assertThat(waited).as("messages that arrived too early").isGreaterThan(10_000);
         assertThat(refused).as("messages refused because the buffer was full").isGreaterThan(1_000);

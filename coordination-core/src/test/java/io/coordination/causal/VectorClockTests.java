@@ -15,57 +15,57 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class VectorClockTests {
 
-    private static final VectorClock NOTHING = VectorClock.among(List.of("a", "b", "c"));
+    private static final VectorClock ZERO = VectorClock.among(List.of("a", "b", "c"));
 
     @Test
-    void aClockComesBeforeAnotherThatKnowsMore() {
-        VectorClock earlier = NOTHING.next("a").next("b");
+    void clockPrecedesClockWithMoreEvents() {
+        VectorClock earlier = ZERO.next("a").next("b");
         VectorClock later = earlier.next("b");
-        VectorClock elsewhere = earlier.next("c");
+        VectorClock concurrent = earlier.next("c");
         assertThat(earlier.compare(later)).isEqualTo(ClockOrder.BEFORE);
         assertThat(later.compare(earlier)).isEqualTo(ClockOrder.AFTER);
-        assertThat(later.compare(elsewhere)).isEqualTo(ClockOrder.CONCURRENT);
-        assertThat(earlier.compare(NOTHING.next("b").next("a"))).isEqualTo(ClockOrder.EQUAL);
+        assertThat(later.compare(concurrent)).isEqualTo(ClockOrder.CONCURRENT);
+        assertThat(earlier.compare(ZERO.next("b").next("a"))).isEqualTo(ClockOrder.EQUAL);
     }
 
     @Test
-    void clocksThatDoNotComeFromEachOtherAreComparedByName() {
+    void unrelatedClocksAreComparedByMemberName() {
         VectorClock clock = VectorClock.of(Map.of("b", 2L, "d", 1L));
         assertThat(clock.compare(VectorClock.of(Map.of("a", 1L, "b", 2L, "d", 1L))))
                 .isEqualTo(ClockOrder.BEFORE);
         assertThat(clock.compare(VectorClock.of(Map.of("b", 2L)))).isEqualTo(ClockOrder.AFTER);
         assertThat(clock.compare(VectorClock.of(Map.of("b", 3L)))).isEqualTo(ClockOrder.CONCURRENT);
-        assertThat(clock.compare(NOTHING.with("b", 2).with("d", 1))).isEqualTo(ClockOrder.EQUAL);
+        assertThat(clock.compare(ZERO.with("b", 2).with("d", 1))).isEqualTo(ClockOrder.EQUAL);
         assertThat(VectorClock.empty().compare(clock)).isEqualTo(ClockOrder.BEFORE);
     }
 
     @Test
-    void aMergedClockKnowsWhatEitherKnew() {
-        VectorClock one = NOTHING.with("a", 3).with("b", 1);
-        assertThat(one.merge(NOTHING.with("b", 2).with("c", 1))).hasToString("a:3,b:2,c:1");
-        assertThat(one.merge(VectorClock.of(Map.of("b", 2L, "d", 4L)))).hasToString("a:3,b:2,d:4");
-        assertThat(one.merge(VectorClock.of(Map.of("a", 1L, "b", 2L, "c", 0L)))).hasToString("a:3,b:2");
-        assertThat(one.merge(VectorClock.empty())).isEqualTo(one);
-        assertThat(VectorClock.empty().merge(one)).isEqualTo(one);
-        assertThat(one).as("the original is unchanged").hasToString("a:3,b:1");
+    void mergedClockIncludesEventsOfBoth() {
+        VectorClock clock1 = ZERO.with("a", 3).with("b", 1);
+        assertThat(clock1.merge(ZERO.with("b", 2).with("c", 1))).hasToString("a:3,b:2,c:1");
+        assertThat(clock1.merge(VectorClock.of(Map.of("b", 2L, "d", 4L)))).hasToString("a:3,b:2,d:4");
+        assertThat(clock1.merge(VectorClock.of(Map.of("a", 1L, "b", 2L, "c", 0L)))).hasToString("a:3,b:2");
+        assertThat(clock1.merge(VectorClock.empty())).isEqualTo(clock1);
+        assertThat(VectorClock.empty().merge(clock1)).isEqualTo(clock1);
+        assertThat(clock1).as("the original is unchanged").hasToString("a:3,b:1");
     }
 
     @Test
-    void aMemberWithoutEventsIsAsGoodAsNone() {
-        VectorClock counted = NOTHING.with("b", 1).with("z", 0);
+    void memberWithoutEventsEqualsAbsentMember() {
+        VectorClock counted = ZERO.with("b", 1).with("z", 0);
         VectorClock absent = VectorClock.of(Map.of("b", 1L));
         assertThat(counted).isEqualTo(absent).hasSameHashCodeAs(absent).hasToString("b:1");
         assertThat(counted.toBytes()).isEqualTo(absent.toBytes());
         assertThat(counted.entries()).isEqualTo(Map.of("b", 1L));
         assertThat(counted.get("a")).isZero();
         assertThat(absent.get("a")).isZero();
-        assertThat(NOTHING).isEqualTo(VectorClock.empty()).hasToString("");
+        assertThat(ZERO).isEqualTo(VectorClock.empty()).hasToString("");
         assertThat(counted).isNotEqualTo(absent.next("a"));
     }
 
     @Test
-    void aMemberThatHasLeftIsNotCounted() {
-        VectorClock clock = NOTHING.with("a", 3).with("b", 1).with("c", 2);
+    void removedMemberIsNotCounted() {
+        VectorClock clock = ZERO.with("a", 3).with("b", 1).with("c", 2);
         assertThat(clock.without("a")).hasToString("b:1,c:2");
         assertThat(clock.without("b")).hasToString("a:3,c:2");
         assertThat(clock.without("c")).hasToString("a:3,b:1");
@@ -74,7 +74,7 @@ class VectorClockTests {
     }
 
     @Test
-    void whatIsWrittenIsReadAgain() {
+    void textAndBinaryFormsRoundTrip() {
         Map<String, Long> entries = new HashMap<>();
         for (String name : List.of(
                 ",",
@@ -97,21 +97,21 @@ class VectorClockTests {
                 "x".repeat(VectorClock.LONGEST_NAME),
                 "界".repeat(VectorClock.LONGEST_NAME))) {
             entries.put(name, 1L + entries.size() * 1_000L);
-            isReadAgain(VectorClock.of(Map.of(name, Long.MAX_VALUE)));
+            assertRoundTrip(VectorClock.of(Map.of(name, Long.MAX_VALUE)));
         }
-        isReadAgain(VectorClock.of(entries));
-        isReadAgain(VectorClock.empty());
+        assertRoundTrip(VectorClock.of(entries));
+        assertRoundTrip(VectorClock.empty());
     }
 
-    private static void isReadAgain(VectorClock clock) {
+    private static void assertRoundTrip(VectorClock clock) {
         assertThat(VectorClock.parse(clock.toString())).isEqualTo(clock);
         assertThat(VectorClock.parse(clock.toString()).entries()).isEqualTo(clock.entries());
         assertThat(VectorClock.fromBytes(clock.toBytes()).entries()).isEqualTo(clock.entries());
     }
 
     @Test
-    void theTextIsForPeople() {
-        assertThat(NOTHING.with("c", 1).with("a", 30)).hasToString("a:30,c:1");
+    void textFormIsReadable() {
+        assertThat(ZERO.with("c", 1).with("a", 30)).hasToString("a:30,c:1");
         assertThat(VectorClock.of(Map.of("50%: a,b", 1L))).hasToString("50%25%3A a%2Cb:1");
     }
 
@@ -138,7 +138,7 @@ class VectorClockTests {
                 "a%2c:1",
                 "a%41:1"
             })
-    void textThatNoClockWritesIsRefused(String text) {
+    void malformedTextIsRejected(String text) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> VectorClock.parse(text))
                 .withMessageContaining("\"" + text + "\"")
@@ -146,86 +146,86 @@ class VectorClockTests {
     }
 
     @Test
-    void bytesThatNoClockWritesAreRefused() {
-        refuses("it ends too early");
-        refuses("it ends too early", 1, 1, 'a', 0x80);
-        refuses("cannot fit into the 2 bytes", 1, 1, 'a');
-        refuses("cannot fit into the 3 bytes", 2, 1, 'a', 1);
-        refuses("cannot fit into the 0 bytes", 0xFF, 0xFF, 0xFF, 0xFF, 7);
-        refuses("is above", 0xFF, 0xFF, 0xFF, 0xFF, 0xFF, 1);
-        refuses("is above", 1, 1, 'a', 0xFF, 0xFF, 0xFF, 0xFF, 0xFF, 0xFF, 0xFF, 0xFF, 0xFF, 1);
-        refuses("1 bytes are left over", 1, 1, 'a', 1, 1);
-        refuses("not sorted", 2, 1, 'b', 1, 1, 'a', 1);
-        refuses("not sorted", 2, 1, 'a', 1, 1, 'a', 1);
-        refuses("no events", 1, 1, 'a', 0);
-        refuses("not valid UTF-8", 1, 1, 0xFF, 1);
-        refuses("1 to 256 characters", 2, 0, 1, 2, 'a', 'b', 1);
+    void malformedBytesAreRejected() {
+        assertRejected("it ends too early");
+        assertRejected("it ends too early", 1, 1, 'a', 0x80);
+        assertRejected("cannot fit into the 2 bytes", 1, 1, 'a');
+        assertRejected("cannot fit into the 3 bytes", 2, 1, 'a', 1);
+        assertRejected("cannot fit into the 0 bytes", 0xFF, 0xFF, 0xFF, 0xFF, 7);
+        assertRejected("is above", 0xFF, 0xFF, 0xFF, 0xFF, 0xFF, 1);
+        assertRejected("is above", 1, 1, 'a', 0xFF, 0xFF, 0xFF, 0xFF, 0xFF, 0xFF, 0xFF, 0xFF, 0xFF, 1);
+        assertRejected("1 bytes are left over", 1, 1, 'a', 1, 1);
+        assertRejected("not sorted", 2, 1, 'b', 1, 1, 'a', 1);
+        assertRejected("not sorted", 2, 1, 'a', 1, 1, 'a', 1);
+        assertRejected("no events", 1, 1, 'a', 0);
+        assertRejected("not valid UTF-8", 1, 1, 0xFF, 1);
+        assertRejected("1 to 256 characters", 2, 0, 1, 2, 'a', 'b', 1);
     }
 
-    private static void refuses(String why, int... bytes) {
+    private static void assertRejected(String reason, int... bytes) {
         byte[] malformed = new byte[bytes.length];
         for (int i = 0; i < bytes.length; i++) {
             malformed[i] = (byte) bytes[i];
         }
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> VectorClock.fromBytes(malformed))
-                .withMessageContaining(why);
+                .withMessageContaining(reason);
     }
 
     @Test
-    void aNameThatCouldNotBeWrittenIsRefused() {
-        for (String bad :
+    void invalidMemberNameIsRejected() {
+        for (String invalidName :
                 List.of("", "x".repeat(VectorClock.LONGEST_NAME + 1), "line\nbreak", "half \uD83D", "\uDD11")) {
             assertThatIllegalArgumentException()
-                    .isThrownBy(() -> VectorClock.of(Map.of(bad, 1L)))
+                    .isThrownBy(() -> VectorClock.of(Map.of(invalidName, 1L)))
                     .withMessageContaining("The name of a member must");
-            assertThatIllegalArgumentException().isThrownBy(() -> VectorClock.among(List.of(bad)));
-            assertThatIllegalArgumentException().isThrownBy(() -> NOTHING.next(bad));
+            assertThatIllegalArgumentException().isThrownBy(() -> VectorClock.among(List.of(invalidName)));
+            assertThatIllegalArgumentException().isThrownBy(() -> ZERO.next(invalidName));
         }
     }
 
     @Test
-    void aNegativeCountIsRefused() {
+    void negativeCountIsRejected() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> VectorClock.of(Map.of("a", -1L)))
                 .withMessageContaining("\"a\" must not be negative, but was -1");
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> NOTHING.with("a", -1))
+                .isThrownBy(() -> ZERO.with("a", -1))
                 .withMessageContaining("\"a\" must not be negative, but was -1");
     }
 
     @Test
-    void theBytesAreFew() {
+    void binaryFormIsCompact() {
         assertThat(VectorClock.of(Map.of("box-b", 300L, "a", 1L)).toBytes())
                 .isEqualTo("\2\1a\1\5box-b\u00AC\2".getBytes(StandardCharsets.ISO_8859_1));
     }
 
     @Test
-    void clocksAreOrderedAsTheCountsOfAllMembersAre() {
+    void orderMatchesComparisonOfAllCounts() {
         RandomClocks random = new RandomClocks(1);
         for (int i = 0; i < 20_000; i++) {
-            Sample one = random.next();
+            Sample clock1 = random.next();
             Sample other = random.next();
-            boolean isWithin = MEMBERS.stream().allMatch(member -> count(one, member) <= count(other, member));
-            boolean contains = MEMBERS.stream().allMatch(member -> count(one, member) >= count(other, member));
+            boolean isWithin = MEMBERS.stream().allMatch(member -> count(clock1, member) <= count(other, member));
+            boolean contains = MEMBERS.stream().allMatch(member -> count(clock1, member) >= count(other, member));
             ClockOrder order = isWithin
                     ? contains ? ClockOrder.EQUAL : ClockOrder.BEFORE
                     : contains ? ClockOrder.AFTER : ClockOrder.CONCURRENT;
-            assertThat(one.clock().compare(other.clock()))
-                    .as("%s and %s", one, other)
+            assertThat(clock1.clock().compare(other.clock()))
+                    .as("%s and %s", clock1, other)
                     .isEqualTo(order)
-                    .isEqualTo(other.clock().compare(one.clock()).reversed());
-            assertThat(one.clock().equals(other.clock()))
-                    .as("%s and %s", one, other)
-                    .isEqualTo(one.counts().equals(other.counts()));
+                    .isEqualTo(other.clock().compare(clock1.clock()).reversed());
+            assertThat(clock1.clock().equals(other.clock()))
+                    .as("%s and %s", clock1, other)
+                    .isEqualTo(clock1.counts().equals(other.counts()));
             if (order == ClockOrder.EQUAL) {
-                assertThat(one.clock()).hasSameHashCodeAs(other.clock());
+                assertThat(clock1.clock()).hasSameHashCodeAs(other.clock());
             }
         }
     }
 
     @Test
-    void whatHappensBeforeSomethingHappensBeforeAllThatFollows() {
+    void happensBeforeIsTransitive() {
         RandomClocks random = new RandomClocks(2);
         int chains = 0;
         for (int i = 0; i < 50_000; i++) {
@@ -242,24 +242,24 @@ class VectorClockTests {
     }
 
     @Test
-    void aMergedClockIsTheLeastThatKnowsBoth() {
+    void mergedClockIsTheLeastUpperBound() {
         RandomClocks random = new RandomClocks(3);
         for (int i = 0; i < 20_000; i++) {
-            Sample one = random.next();
+            Sample clock1 = random.next();
             Sample other = random.next();
             VectorClock third = random.next().clock();
-            VectorClock merged = one.clock().merge(other.clock());
+            VectorClock merged = clock1.clock().merge(other.clock());
             for (String member : MEMBERS) {
                 assertThat(merged.get(member))
-                        .as("%s of %s and %s", member, one, other)
-                        .isEqualTo(Math.max(count(one, member), count(other, member)));
+                        .as("%s of %s and %s", member, clock1, other)
+                        .isEqualTo(Math.max(count(clock1, member), count(other, member)));
             }
             assertThat(merged)
-                    .isEqualTo(other.clock().merge(one.clock()))
-                    .isEqualTo(merged.merge(one.clock()))
+                    .isEqualTo(other.clock().merge(clock1.clock()))
+                    .isEqualTo(merged.merge(clock1.clock()))
                     .isEqualTo(merged.merge(merged));
             assertThat(merged.merge(third))
-                    .isEqualTo(one.clock().merge(other.clock().merge(third)));
+                    .isEqualTo(clock1.clock().merge(other.clock().merge(third)));
         }
     }
 

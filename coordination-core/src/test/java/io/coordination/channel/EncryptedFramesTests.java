@@ -36,15 +36,15 @@ class EncryptedFramesTests {
     @BeforeEach
     void link() throws LinkRefusedException {
         hello = dialer.hello(NOW);
-        Frame.Welcome welcome = acceptor.answer(hello, NOW);
-        Frame.Proof proof = dialer.answer(welcome, ACCEPTOR.nodeId(), NOW);
+        Frame.Welcome welcome = acceptor.respond(hello, NOW);
+        Frame.Proof proof = dialer.respond(welcome, ACCEPTOR.nodeId(), NOW);
         acceptor.check(proof);
         written.put("proof of the ACCEPTOR", Body.of(Base64.getDecoder().decode(welcome.proof())));
         written.put("proof of the DIALER", Body.of(Base64.getDecoder().decode(proof.proof())));
     }
 
     @Test
-    void proofsAndMessagesAreWrittenAsReleased() throws LinkRefusedException {
+    void proofsAndMessagesMatchReleasedBytes() throws LinkRefusedException {
         for (Role sender : Role.values()) {
             LinkCipher cipher = cipherOf(sender);
             for (Frame.Message message : MESSAGES) {

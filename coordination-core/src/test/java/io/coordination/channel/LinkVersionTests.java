@@ -18,13 +18,13 @@ class LinkVersionTests {
     private static final Moment NOW = new Moment(0, 1_783_000_000_000_000L);
 
     @Test
-    void greetingsAndProofsAreThoseOfVersion1() throws LinkRefusedException {
+    void greetingsAndProofsMatchVersion1() throws LinkRefusedException {
         Handshake dialer = new Handshake(identity("box-a", 1_783_000_000_000L));
         Handshake acceptor = new Handshake(identity("Kasse Süd", 1_783_000_100_000L));
 
         Frame.Hello hello = dialer.hello(NOW);
-        Frame.Welcome welcome = acceptor.answer(hello, NOW);
-        Frame.Proof proof = dialer.answer(welcome, "Kasse Süd", NOW);
+        Frame.Welcome welcome = acceptor.respond(hello, NOW);
+        Frame.Proof proof = dialer.respond(welcome, "Kasse Süd", NOW);
 
         assertThat(hello.greeting().fields())
                 .containsExactlyInAnyOrderEntriesOf(Map.of(

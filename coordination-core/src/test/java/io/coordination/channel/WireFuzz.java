@@ -20,9 +20,9 @@ public final class WireFuzz {
     private static final long SEED = Long.getLong("wire.seed", 1);
 
     /** The allocation limit per input byte. A lease of nine bytes becomes seven objects. */
-    private static final long MOST_ALLOCATED_PER_BYTE = 64;
+    private static final long MAX_ALLOCATED_PER_BYTE = 64;
 
-    private static final long MOST_ALLOCATED_APART = 16 * 1024;
+    private static final long MAX_ALLOCATED_OVERHEAD = 16 * 1024;
 
     private final Codec codec;
 
@@ -33,7 +33,7 @@ public final class WireFuzz {
     /** Reads a message and writes it back. */
     @FunctionalInterface
     public interface Codec {
-        Body again(Body body) throws MalformedMessageException;
+        Body roundTrip(Body body) throws MalformedMessageException;
     }
 
     /** Returns the seed set by {@code -Dwire.seed}. */
@@ -42,20 +42,20 @@ public final class WireFuzz {
     }
 
     /** Mutates the given messages in many ways, and verifies that some results are still valid and most are not. */
-    public void damaged(List<Body> messages) {
-        Damage damage = new Damage(SEED, messages);
+    public void fuzzWithMutations(List<Body> messages) {
+        MessageMutator damage = new MessageMutator(SEED, messages);
         int read = 0;
         for (int i = 0; i < INPUTS; i++) {
-            read += isRead(damage.next(), i) ? 1 : 0;
+            read += isAccepted(damage.next(), i) ? 1 : 0;
         }
         System.out.printf("wire: %,d mutated messages, of which %,d are valid%n", INPUTS, read);
         assertThat(read).as("mutated messages that are still valid").isGreaterThan(INPUTS / 100);
         assertThat(INPUTS - read).as("mutated messages that are rejected").isGreaterThan(INPUTS / 2);
     }
 
-    private boolean isRead(Body body, int input) {
+    private boolean isAccepted(Body body, int input) {
         try {
-            Body written = codec.again(body);
+            Body written = codec.roundTrip(body);
             if (!written.equals(body)) {
                 fail("Input %d of seed %d: %s is written as %s"
                         .formatted(input, SEED, WireLines.hex(body), WireLines.hex(written)));
@@ -63,8 +63,8 @@ public final class WireFuzz {
             return true;
         } catch (MalformedMessageException refused) {
             return false;
-        } catch (RuntimeException | StackOverflowError | OutOfMemoryError wrong) {
-            return fail("Input %d of seed %d: %s".formatted(input, SEED, WireLines.hex(body)), wrong);
+        } catch (RuntimeException | StackOverflowError | OutOfMemoryError unexpected) {
+            return fail("Input %d of seed %d: %s".formatted(input, SEED, WireLines.hex(body)), unexpected);
         }
     }
 
@@ -72,7 +72,7 @@ public final class WireFuzz {
      * Verifies that each malicious input is rejected with the reason that follows its name, and causes little
      * allocation.
      */
-    public void nasty(Map<String, Body> inputs) {
+    public void assertHostileInputsRejected(Map<String, Body> inputs) {
         inputs.forEach((name, body) -> assertThat(refusal(body)).as(name).contains(name.split(" -> ", 2)[1]));
         // All classes have been loaded by now, so they do not count as allocations.
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
@@ -81,13 +81,13 @@ public final class WireFuzz {
             refusal(body);
             assertThat(threads.getCurrentThreadAllocatedBytes() - before)
                     .as(name)
-                    .isLessThan(MOST_ALLOCATED_APART + MOST_ALLOCATED_PER_BYTE * body.length());
+                    .isLessThan(MAX_ALLOCATED_OVERHEAD + MAX_ALLOCATED_PER_BYTE * body.length());
         });
     }
 
     private String refusal(Body body) {
         try {
-            return fail("The input was accepted: " + WireLines.hex(codec.again(body)));
+            return fail("The input was accepted: " + WireLines.hex(codec.roundTrip(body)));
         } catch (MalformedMessageException refused) {
             return String.valueOf(refused.getMessage());
         }

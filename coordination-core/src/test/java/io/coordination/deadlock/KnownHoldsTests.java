@@ -24,7 +24,7 @@ class KnownHoldsTests {
     private final KnownHolds known = new KnownHolds();
 
     @Test
-    void answersOfOneRoundDoNotConfirmEachOther() {
+    void responsesInOneRoundDoNotConfirmEachOther() {
         roundWith(OTHER);
         assertThat(known.deadlocks()).isEmpty();
 
@@ -33,18 +33,18 @@ class KnownHoldsTests {
     }
 
     @Test
-    void aLateCopyOfAnAnswerConfirmsNothing() {
+    void lateDuplicateResponseConfirmsNothing() {
         roundWith(OTHER);
         known.beginRound(List.of(OWN));
 
-        answer(2, A, OWN);
-        answer(1, B, OTHER);
+        respond(2, A, OWN);
+        respond(1, B, OTHER);
 
         assertThat(known.deadlocks()).isEmpty();
     }
 
     @Test
-    void aNewWaitOfTheSameThreadConfirmsNothing() {
+    void newWaitOfSameThreadConfirmsNothing() {
         roundWith(OTHER);
         roundWith(waitOf("there", 2, A));
 
@@ -52,17 +52,17 @@ class KnownHoldsTests {
     }
 
     @Test
-    void aHoldThatIsNotReportedAnyMoreIsForgotten() {
+    void holdThatIsNoLongerReportedIsForgotten() {
         roundWith(OTHER);
         assertThat(known.beginRound(List.of(OWN))).containsExactly(B, A);
 
-        IntStream.range(2, KnownHolds.ROUNDS_KEPT).forEach(round -> known.beginRound(List.of(OWN)));
+        IntStream.range(2, KnownHolds.RETAINED_ROUNDS).forEach(round -> known.beginRound(List.of(OWN)));
 
         assertThat(known.beginRound(List.of(OWN))).containsExactly(B);
     }
 
     @Test
-    void aRoundAsksForABoundedNumberOfResources() {
+    void roundQueriesBoundedNumberOfResources() {
         List<Wait> many = IntStream.range(0, 10_000)
                 .mapToObj(i -> waitOf("here", i, Resource.of("r", "" + i)))
                 .toList();
@@ -72,12 +72,12 @@ class KnownHoldsTests {
 
     private void roundWith(Wait holderOfB) {
         known.beginRound(List.of(OWN));
-        answer(known.round(), B, holderOfB);
-        answer(known.round(), A, OWN);
+        respond(known.round(), B, holderOfB);
+        respond(known.round(), A, OWN);
     }
 
-    private void answer(long round, Resource resource, Wait holder) {
-        known.answered(round, Map.of(resource, List.of(new Hold(resource, holder))));
+    private void respond(long round, Resource resource, Wait holder) {
+        known.onResponse(round, Map.of(resource, List.of(new Hold(resource, holder))));
     }
 
     private static Wait waitOf(String node, long number, Resource wanted) {

@@ -26,16 +26,16 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the limits on packets from unauthenticated processes. */
 class StoreBoundsTests {
-    private static final String HERE = "f".repeat(32);
-    private static final String FULL = Base64.getEncoder()
+    private static final String LOCAL_ADDRESS = "f".repeat(32);
+    private static final String FULL_PACKET = Base64.getEncoder()
             .encodeToString(
                     FrameBytes.write(List.of(new Frame.Message(0, new Destination("tls"), Body.of(new byte[5_692])))));
 
     private final SystemTimeSource time = new SystemTimeSource();
     private final SystemScheduler scheduler = new SystemScheduler(time);
-    private final List<End> ends = new ArrayList<>();
+    private final List<RecordingListener> listeners = new ArrayList<>();
     private final List<String> refusals = new ArrayList<>();
-    private final Store store = new Store();
+    private final FakeMailbox store = new FakeMailbox();
 
     private final Queue<Runnable> tasks = new ArrayDeque<>();
     private final StoreTransport transport =
@@ -43,7 +43,7 @@ class StoreBoundsTests {
 
     @BeforeEach
     void listen() {
-        transport.listen(End::new);
+        transport.listen(RecordingListener::new);
     }
 
     @AfterEach
@@ -53,83 +53,83 @@ class StoreBoundsTests {
     }
 
     @Test
-    void onlyAFewPipesWaitForAcceptance() {
+    void numberOfUnacceptedPipesIsLimited() {
         IntStream.range(0, 100).forEach(pipe -> send(pipe, 0, "more", ""));
-        assertThat(ends).hasSize(StoreTransport.MAXIMUM_UNACCEPTED);
+        assertThat(listeners).hasSize(StoreTransport.MAXIMUM_UNACCEPTED);
         assertThat(refusals).hasSize(100 - StoreTransport.MAXIMUM_UNACCEPTED);
 
-        ends.get(0).pipe.write(List.of(new Frame.Accepted()), () -> {});
+        listeners.get(0).pipe.write(List.of(new Frame.Accepted()), () -> {});
         send(100, 0, "more", "");
 
-        assertThat(ends).hasSize(StoreTransport.MAXIMUM_UNACCEPTED + 1);
+        assertThat(listeners).hasSize(StoreTransport.MAXIMUM_UNACCEPTED + 1);
     }
 
     @Test
-    void theLargestIncompleteMessageGivesWayAndItsBytesAreFreed() {
+    void largestIncompleteMessageIsEvicted() {
         int pipes = 16;
-        int packetsOfEach = StoreTransport.MAXIMUM_KEPT_BYTES / 5_900 / pipes;
+        int packetsPerPipe = StoreTransport.MAX_BUFFERED_BYTES / 5_900 / pipes;
         for (int pipe = 0; pipe < pipes; pipe++) {
-            for (int number = 0; number < packetsOfEach; number++) {
-                send(pipe, number, "more", FULL);
+            for (int number = 0; number < packetsPerPipe; number++) {
+                send(pipe, number, "more", FULL_PACKET);
             }
         }
-        send(3, packetsOfEach, "more", FULL);
-        assertThat(ends).allMatch(end -> end.cause == null);
+        send(3, packetsPerPipe, "more", FULL_PACKET);
+        assertThat(listeners).allMatch(end -> end.cause == null);
 
-        for (int number = 0; number < packetsOfEach; number++) {
-            send(pipes, number, "more", FULL);
+        for (int number = 0; number < packetsPerPipe; number++) {
+            send(pipes, number, "more", FULL_PACKET);
         }
 
-        assertThat(ends).filteredOn(end -> end.cause != null).containsExactly(ends.get(3));
-        assertThat(ends.get(3).cause).isEqualTo(Cause.TOO_LARGE);
+        assertThat(listeners).filteredOn(end -> end.cause != null).containsExactly(listeners.get(3));
+        assertThat(listeners.get(3).cause).isEqualTo(Cause.TOO_LARGE);
     }
 
     @Test
-    void refusalsDoNotPileUpWhileTheStoreIsSlow() {
+    void refusalsDoNotAccumulateWhileStoreIsSlow() {
         store.duringFirstSend = () -> IntStream.range(1, 5_000).forEach(pipe -> send(pipe, 0, "last", "no base64"));
 
         send(0, 0, "last", "no base64");
 
-        assertThat(ends)
+        assertThat(listeners)
                 .hasSize(StoreTransport.MAXIMUM_WAITING_PACKETS + 1)
                 .allMatch(end -> end.cause == Cause.MALFORMED);
     }
 
     @Test
-    void aMessageOfTooManyFramesIsRefused() {
+    void messageWithTooManyFramesIsRefused() {
         byte[] acceptances = new byte[5_000];
         Arrays.fill(acceptances, (byte) 3);
 
         send(0, 0, "last", Base64.getEncoder().encodeToString(acceptances));
 
-        assertThat(ends.get(0).cause).isEqualTo(Cause.MALFORMED);
+        assertThat(listeners.get(0).cause).isEqualTo(Cause.MALFORMED);
     }
 
     @Test
-    void packetsThatWaitForABusyListenerCountToo() {
+    void packetsQueuedForBusyListenerCountTowardTheLimit() {
         for (int pipe = 0; pipe < 100; pipe++) {
             for (int number = 0; number < 100; number++) {
-                arrive(pipe, number, "last", FULL);
+                arrive(pipe, number, "last", FULL_PACKET);
             }
             arrive(pipe, 100, "close", "");
         }
-        work();
+        runTasks();
 
-        assertThat(ends).hasSize(StoreTransport.MAXIMUM_UNACCEPTED);
-        assertThat(ends.stream().mapToInt(end -> end.groups).sum())
-                .isBetween(100, StoreTransport.MAXIMUM_KEPT_BYTES / 5_700);
-        send(100, 0, "last", FULL);
-        assertThat(ends.get(StoreTransport.MAXIMUM_UNACCEPTED).groups)
+        assertThat(listeners).hasSize(StoreTransport.MAXIMUM_UNACCEPTED);
+        assertThat(listeners.stream().mapToInt(end -> end.groups).sum())
+                .isBetween(100, StoreTransport.MAX_BUFFERED_BYTES / 5_700);
+        send(100, 0, "last", FULL_PACKET);
+        assertThat(listeners.get(StoreTransport.MAXIMUM_UNACCEPTED).groups)
                 .as("after the listeners have caught up")
                 .isOne();
     }
 
     private void send(int pipe, int number, String kind, String data) {
         arrive(pipe, number, kind, data);
-        work();
+        runTasks();
     }
 
-    private void work() {
+    private void runTasks() {
         while (!tasks.isEmpty()) {
             tasks.remove().run();
         }
@@ -140,7 +140,7 @@ class StoreBoundsTests {
         store.receiver.accept(String.join(" ", from, from + 1, Integer.toString(number), kind, data));
     }
 
-    private final class End implements Pipe.Listener {
+    private final class RecordingListener implements Pipe.Listener {
         private Pipe pipe;
         private Cause cause;
         private int groups;
@@ -148,7 +148,7 @@ class StoreBoundsTests {
         @Override
         public void opened(Pipe opened) {
             pipe = opened;
-            ends.add(this);
+            listeners.add(this);
         }
 
         @Override
@@ -167,13 +167,13 @@ class StoreBoundsTests {
     }
 
     /** A mailbox without direct links. */
-    private static final class Store implements Mailbox, Transport {
+    private static final class FakeMailbox implements Mailbox, Transport {
         private Consumer<String> receiver;
         private Runnable duringFirstSend = () -> {};
 
         @Override
         public String address() {
-            return HERE;
+            return LOCAL_ADDRESS;
         }
 
         @Override
@@ -183,9 +183,9 @@ class StoreBoundsTests {
 
         @Override
         public void send(List<Packet> packets) {
-            Runnable meanwhile = duringFirstSend;
+            Runnable action = duringFirstSend;
             duringFirstSend = () -> {};
-            meanwhile.run();
+            action.run();
         }
 
         @Override

@@ -52,9 +52,9 @@ class ElectionWireTests {
                 "standing, knows nobody", new Standing(null, false, null, 0, 0),
                 "resigned", new Resigned(TERM, null),
                 "resigned, hands over", new Resigned(Long.MAX_VALUE, BOX_B)));
-        SortedMap<String, Envelope> letters = new TreeMap<>();
-        messages.forEach((name, message) -> letters.put(name, new Envelope("expiry", message)));
-        return letters;
+        SortedMap<String, Envelope> envelopes = new TreeMap<>();
+        messages.forEach((name, message) -> envelopes.put(name, new Envelope("expiry", message)));
+        return envelopes;
     }
 
     @Test
@@ -65,28 +65,28 @@ class ElectionWireTests {
     }
 
     @Test
-    void theyGoToTheDestinationOfVersion1() {
+    void destinationMatchesVersion1() {
         assertThat(GroupMember.ELECTION.name()).isEqualTo("election");
     }
 
     @Test
     void version1IsRead() throws MalformedMessageException {
-        for (Map.Entry<String, Body> kept : VERSION_1.entrySet()) {
-            assertThat(ElectionWire.read(BOX_A, kept.getValue()))
-                    .as(kept.getKey())
-                    .isEqualTo(samples().get(kept.getKey()));
+        for (Map.Entry<String, Body> entry : VERSION_1.entrySet()) {
+            assertThat(ElectionWire.read(BOX_A, entry.getValue()))
+                    .as(entry.getKey())
+                    .isEqualTo(samples().get(entry.getKey()));
         }
     }
 
     @Test
-    void damagedMessagesAreReadOrRefused() {
+    void mutatedMessagesAreReadOrRejected() {
         new WireFuzz(body -> ElectionWire.write(ElectionWire.read(BOX_A, body)))
-                .damaged(samples().values().stream().map(ElectionWire::write).toList());
+                .fuzzWithMutations(samples().values().stream().map(ElectionWire::write).toList());
     }
 
     @Test
-    void nastyInputsAreRefusedForTheirReasonAndCostLittle() {
+    void hostileInputsAreRejectedCheaply() {
         new WireFuzz(body -> ElectionWire.write(ElectionWire.read(BOX_A, body)))
-                .nasty(WireLines.of(ElectionWireTests.class, "wire-nasty.txt"));
+                .assertHostileInputsRejected(WireLines.of(ElectionWireTests.class, "wire-nasty.txt"));
     }
 }

@@ -12,19 +12,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class JobLimitsTests {
 
-    private static final JobSettings PLAIN = JobSettings.of(Duration.ofSeconds(30));
+    private static final JobSettings DEFAULTS = JobSettings.of(Duration.ofSeconds(30));
 
     @Test
-    void bothChoicesAreOffByDefault() {
-        assertThat(PLAIN.retriesAfterCrash()).isZero();
-        assertThat(PLAIN.catchUp()).isZero();
+    void retriesAndCatchUpAreOffByDefault() {
+        assertThat(DEFAULTS.retriesAfterCrash()).isZero();
+        assertThat(DEFAULTS.catchUp()).isZero();
     }
 
     @Test
     void eachSettingKeepsTheOthers() {
-        assertThat(PLAIN.withRetriesAfterCrash(100).withCatchUp(1_000).withWaitsForLock(true))
+        assertThat(DEFAULTS.withRetriesAfterCrash(100).withCatchUp(1_000).withWaitsForLock(true))
                 .isEqualTo(new JobSettings(Duration.ofSeconds(30), 100, 1_000, true, false));
-        assertThat(PLAIN.withFiresWithoutStore(true).withCatchUp(2).withRetriesAfterCrash(1))
+        assertThat(DEFAULTS.withFiresWithoutStore(true).withCatchUp(2).withRetriesAfterCrash(1))
                 .isEqualTo(new JobSettings(Duration.ofSeconds(30), 1, 2, false, true));
     }
 
@@ -32,7 +32,7 @@ class JobLimitsTests {
     @ValueSource(ints = {-1, 101})
     void retriesAreBounded(int retries) {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> PLAIN.withRetriesAfterCrash(retries))
+                .isThrownBy(() -> DEFAULTS.withRetriesAfterCrash(retries))
                 .withMessage("retriesAfterCrash must be from 0 to 100, but was %d.", retries);
     }
 
@@ -40,25 +40,25 @@ class JobLimitsTests {
     @ValueSource(ints = {-1, 1_001})
     void catchUpIsBounded(int ticks) {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> PLAIN.withCatchUp(ticks))
+                .isThrownBy(() -> DEFAULTS.withCatchUp(ticks))
                 .withMessage("catchUp must be from 0 to 1000, but was %d.", ticks);
     }
 
     @Test
-    void aShortLeaseIsRaisedToASecond() {
+    void shortLeaseIsRaisedToOneSecond() {
         assertThat(JobSettings.of(Duration.ofMillis(999)).lease()).isEqualTo(Duration.ofSeconds(1));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"PT0.001S", "P365D"})
-    void anIntervalMayBeFromAMillisecondToAYear(Duration interval) {
+    void intervalFromOneMillisecondToOneYearIsAccepted(Duration interval) {
         assertThat(new FixedRate(interval).period()).isEqualTo(interval);
         assertThat(new FixedDelay(interval).delay()).isEqualTo(interval);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"-PT1S", "PT0S", "PT0.000999S", "P365DT0.001S", "P999999999999D"})
-    void otherIntervalsAreRefused(Duration interval) {
+    void intervalOutOfRangeIsRejected(Duration interval) {
         assertThat(Schedule.accepts(interval)).isFalse();
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new FixedRate(interval))
@@ -70,7 +70,7 @@ class JobLimitsTests {
 
     /** The stored id of a schedule is derived from its text, so a different text would restart all schedules. */
     @Test
-    void theTextOfAScheduleHasWholeMilliseconds() {
+    void scheduleTextUsesWholeMilliseconds() {
         assertThat(new FixedRate(Duration.ofNanos(1_500_900_000)).text()).isEqualTo("fixedRate PT1.5S");
         assertThat(new FixedDelay(Duration.ofMinutes(90)).text()).isEqualTo("fixedDelay PT1H30M");
     }

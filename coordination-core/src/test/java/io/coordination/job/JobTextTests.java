@@ -30,7 +30,7 @@ class JobTextTests {
     private final Random random = new Random(1);
 
     @Test
-    void aStateSurvivesItsText() {
+    void stateRoundTripsThroughText() {
         for (int i = 0; i < 500; i++) {
             JobState state = state();
             assertThat(read(JobText.of(state))).isEqualTo(state);
@@ -56,7 +56,7 @@ class JobTextTests {
     }
 
     @Test
-    void linesAndWordsOfALaterReleaseAreIgnored() {
+    void linesAndWordsFromLaterReleasesAreIgnored() {
         assertThat(read("paused true\n" + STATE.replace("\n", " more\n"))).isEqualTo(read(STATE));
         assertThat(JobText.history(RUN.replace("FAILED", "POSTPONED") + RUN.replace("\n", " more\n")))
                 .isEqualTo(JobText.history(RUN));
@@ -65,17 +65,17 @@ class JobTextTests {
     @ParameterizedTest
     @ValueSource(
             strings = {"", "\n", "job", "cursor c1f 6000\n", "job x 0 0 false 0 0\n", STATE + "crashed 1 SOON 1\n"})
-    void aDamagedStateCountsAsNone(String text) {
+    void corruptStateIsTreatedAsEmpty(String text) {
         assertThat(read(text)).isEqualTo(JobState.EMPTY);
     }
 
     @Test
-    void noDamageMakesTheReaderThrow() {
-        List<String> damages = List.of("", " ", "\n", "-", "x", "\0", "ü", "9999999999999", "99999999999999999999");
+    void readerNeverThrowsOnCorruptText() {
+        List<String> corruptions = List.of("", " ", "\n", "-", "x", "\0", "ü", "9999999999999", "99999999999999999999");
         for (int i = 0; i < 100; i++) {
             StringBuilder text = new StringBuilder(STATE + RUN);
             int at = random.nextInt(text.length());
-            text.replace(at, at + random.nextInt(8), damages.get(i % damages.size()));
+            text.replace(at, at + random.nextInt(8), corruptions.get(i % corruptions.size()));
 
             assertThatCode(() -> List.of(read(text.toString()), JobText.history(text.toString())))
                     .as("%s", text)
@@ -84,37 +84,37 @@ class JobTextTests {
     }
 
     @Test
-    void aHistoryHasTheFirstTwentyRunsOfItsText() {
+    void historyKeepsTheFirstTwentyRuns() {
         List<JobRun> runs = Stream.generate(this::run).limit(25).toList();
 
         assertThat(JobText.history(text(runs))).isEqualTo(runs.subList(0, 20));
     }
 
     @Test
-    void aCutHistoryHasItsCompleteLines() {
+    void truncatedHistoryKeepsCompleteLines() {
         List<JobRun> runs = Stream.generate(this::run).limit(3).toList();
         String text = text(runs);
 
         for (int length = 0; length <= text.length(); length++) {
-            String cut = text.substring(0, length);
-            int lines = (int) cut.chars().filter(character -> character == '\n').count();
-            assertThat(JobText.history(cut)).isEqualTo(runs.subList(0, lines));
+            String truncated = text.substring(0, length);
+            int lines = (int) truncated.chars().filter(character -> character == '\n').count();
+            assertThat(JobText.history(truncated)).isEqualTo(runs.subList(0, lines));
         }
     }
 
     @Test
-    void twentyOfTheLongestLinesFitIntoAHistory() {
-        Instant late = Instant.parse("2250-01-01T00:00:00Z");
-        JobTick tick = new JobTick(late, Cause.CATCH_UP, JobSettings.MAXIMUM_RETRIES + 1);
+    void twentyMaximumLengthLinesFitIntoHistory() {
+        Instant farFuture = Instant.parse("2250-01-01T00:00:00Z");
+        JobTick tick = new JobTick(farFuture, Cause.CATCH_UP, JobSettings.MAXIMUM_RETRIES + 1);
 
         for (Outcome outcome : Outcome.values()) {
-            JobRun run = new JobRun(tick, "n".repeat(999), late, Duration.ofDays(3_650), outcome, "E".repeat(999));
+            JobRun run = new JobRun(tick, "n".repeat(999), farFuture, Duration.ofDays(3_650), outcome, "E".repeat(999));
             assertThat(JobText.of(run).repeat(20)).hasSizeLessThanOrEqualTo(JobStore.HISTORY_LENGTH);
         }
     }
 
     @Test
-    void aNameBecomesOneAsciiWordAndKeepsItsEnd() {
+    void nameIsReducedToOneAsciiWordKeepingItsEnd() {
         JobRun run = new JobRun(tick(), "n".repeat(99) + "a b\nü-7", at(0), Duration.ZERO, Outcome.FAILED, "Größe");
 
         assertThat(JobText.history(JobText.of(run))).singleElement().satisfies(read -> {

@@ -20,7 +20,7 @@ class StoreClockTests {
     private final StoreClock clock = new StoreClock(new Moment(0, ORIGIN.toEpochMilli() * 1_000));
 
     @Test
-    void itFollowsTheWallClockUntilTheStoreAnswers() {
+    void followsWallClockUntilStoreResponds() {
         StoreClock started = new StoreClock(new Moment(7 * MILLISECOND, 5_000_900));
 
         assertThat(started.at(9 * MILLISECOND)).isEqualTo(new Now(9 * MILLISECOND, Instant.ofEpochMilli(5_002)));
@@ -28,47 +28,47 @@ class StoreClockTests {
 
     @ParameterizedTest
     @ValueSource(longs = {-600_000, -1, 1, 600_000})
-    void theFirstAnswerReplacesTheWallClock(long difference) {
-        answer(100, 105 + difference, 110);
+    void firstResponseReplacesWallClock(long difference) {
+        respond(100, 105 + difference, 110);
 
         assertThat(millisAt(200)).isEqualTo(195 + difference);
     }
 
     @Test
-    void aSlowAnswerDoesNotDelayTheClock() {
-        answer(100, 101, 102);
-        answer(200, 201, 5_000);
+    void slowResponseDoesNotDelayTheClock() {
+        respond(100, 101, 102);
+        respond(200, 201, 5_000);
 
         assertThat(millisAt(6_000)).isEqualTo(5_999);
     }
 
     @Test
-    void aSlowAnswerDoesNotDelayAClockThatHasDriftedAhead() {
-        answer(100, 101, 102);
-        answer(300_000, 299_990, 305_000);
+    void slowResponseDoesNotDelayClockThatDriftedAhead() {
+        respond(100, 101, 102);
+        respond(300_000, 299_990, 305_000);
 
         assertThat(millisAt(306_000)).isBetween(305_900L, 305_990L);
     }
 
     @Test
-    void aQuickAnswerImprovesTheEstimate() {
-        answer(100, 101, 5_000);
-        answer(6_000, 6_001, 6_002);
+    void fastResponseImprovesTheEstimate() {
+        respond(100, 101, 5_000);
+        respond(6_000, 6_001, 6_002);
 
         assertThat(millisAt(7_000)).isEqualTo(6_999);
     }
 
     @ParameterizedTest
     @ValueSource(longs = {-3_600_000, 3_600_000})
-    void itFollowsAStepOfTheClockOfTheStore(long step) {
-        answer(100, 101, 102);
-        answer(200, 201 + step, 202);
+    void followsJumpOfStoreClock(long step) {
+        respond(100, 101, 102);
+        respond(200, 201 + step, 202);
 
         assertThat(millisAt(300)).isBetween(299 + step, 301 + step);
     }
 
     @Test
-    void withoutDriftItIsNeverAheadAndNeverGoesBack() {
+    void isNeverAheadAndNeverGoesBackWithoutDrift() {
         Random random = new Random(1);
         long now = 0;
         long lag = Long.MAX_VALUE;
@@ -76,7 +76,7 @@ class StoreClockTests {
             long sent = now + random.nextInt(10_000);
             long read = sent + random.nextInt(2_000);
             now = read + random.nextInt(2_000);
-            answer(sent, read, now);
+            respond(sent, read, now);
             lag = Math.min(lag, now - read);
 
             assertThat(millisAt(now)).isEqualTo(now - lag);
@@ -84,15 +84,15 @@ class StoreClockTests {
     }
 
     @Test
-    void aShiftOutlastsFurtherAnswers() {
+    void shiftPersistsAcrossResponses() {
         clock.shiftBy(Duration.ofDays(1));
-        answer(100, 100, 100);
+        respond(100, 100, 100);
 
         assertThat(millisAt(100)).isEqualTo(86_400_100);
     }
 
-    private void answer(long sentAt, long storeTime, long receivedAt) {
-        clock.answered(ORIGIN.plusMillis(storeTime), sentAt * MILLISECOND, receivedAt * MILLISECOND);
+    private void respond(long sentAt, long storeTime, long receivedAt) {
+        clock.update(ORIGIN.plusMillis(storeTime), sentAt * MILLISECOND, receivedAt * MILLISECOND);
     }
 
     private long millisAt(long millis) {

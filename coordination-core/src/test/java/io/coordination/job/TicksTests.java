@@ -29,7 +29,7 @@ class TicksTests {
     }
 
     @Test
-    void theLatestPeriodsAreThoseOfAFullSearch() {
+    void latestPeriodsMatchExhaustiveSearch() {
         for (int i = 0; i < 500; i++) {
             long period = random.nextLong(1, 1L << random.nextInt(1, 35));
             Instant until = at(random.nextInt(-1, 30) * period + random.nextInt(-1, 2));
@@ -43,7 +43,7 @@ class TicksTests {
     }
 
     @Test
-    void theLatestCronTimesAreThoseOfAFullSearch() {
+    void latestCronTimesMatchExhaustiveSearch() {
         for (int i = 0; i < 500; i++) {
             NavigableSet<Instant> times =
                     new TreeSet<>(Stream.generate(this::unevenTime).limit(30).toList());
@@ -61,7 +61,7 @@ class TicksTests {
     }
 
     @Test
-    void aScheduleWithoutFurtherTimesHasNoTicks() {
+    void scheduleWithoutFurtherTimesHasNoTicks() {
         Ticks ticks = Ticks.of(new Schedule.Cron("never", time -> null), START);
 
         assertThat(ticks.first()).isEqualTo(Instant.MAX);
@@ -69,7 +69,7 @@ class TicksTests {
     }
 
     @Test
-    void aYearOfMissedTicksIsNotSearched() {
+    void latestTicksAreFoundWithoutScanningAYear() {
         AtomicInteger searches = new AtomicInteger();
         Schedule.Cron eachSecond = new Schedule.Cron("* * * * * *", time -> {
             searches.incrementAndGet();

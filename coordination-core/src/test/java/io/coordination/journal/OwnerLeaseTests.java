@@ -20,14 +20,14 @@ class OwnerLeaseTests {
     }
 
     @Test
-    void theLeaseCountsFromTheRequestAndEndsBeforeTheDatabaseEndsIt() {
+    void leaseCountsFromRequestAndExpiresEarly() {
         lease.renewed(at(0), at(4));
         assertThat(lease.isHeld(at(8))).isTrue();
         assertThat(lease.isHeld(at(9))).isFalse();
     }
 
     @Test
-    void aRenewalAfterItsEndDoesNotHideTheGap() {
+    void renewalAfterExpiryDoesNotHideTheGap() {
         renewEachSecond(0, 1);
         long mark = lease.period();
         lease.renewed(at(2), at(11));
@@ -37,7 +37,7 @@ class OwnerLeaseTests {
     }
 
     @Test
-    void othersAreSuspectedOnlyHalfALeaseAfterAFailureOrAPause() {
+    void othersAreSuspectedOnlyHalfALeaseAfterOutage() {
         renewEachSecond(0, 5);
         assertThat(lease.maySuspectOthers(at(5))).isTrue();
         lease.failed();

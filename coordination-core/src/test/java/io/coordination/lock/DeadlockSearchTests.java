@@ -20,7 +20,7 @@ class DeadlockSearchTests {
     private final Map<Resource, List<Hold>> holds = new HashMap<>();
 
     @Test
-    void aWaitForAnyPermitIsNotStuckWhileOneHolderRuns() {
+    void waitForAnyPermitIsNotStuckWhileOneHolderRuns() {
         blocked("lock", "permit0", "permit1");
         blocked("permit0", "lock");
 
@@ -28,7 +28,7 @@ class DeadlockSearchTests {
     }
 
     @Test
-    void aKnotOfPermitsHasOneVictim() {
+    void deadlockAmongPermitsHasOneVictim() {
         Wait first = blocked("lock", "permit0", "permit1");
         blocked("permit0", "lock");
         blocked("permit1", "lock");
@@ -41,7 +41,7 @@ class DeadlockSearchTests {
     }
 
     @Test
-    void aCycleThatTheEndOfAnotherOneFreesHasNoVictim() {
+    void cycleResolvedByAnotherVictimHasNoVictim() {
         blocked("lock", "permit0", "permit1");
         blocked("permit0", "lock");
         Wait victim = blocked("permit1", "other");
@@ -51,7 +51,7 @@ class DeadlockSearchTests {
     }
 
     @Test
-    void oneStuckHolderOfSeveralKeepsAResource() {
+    void oneStuckHolderBlocksSharedResource() {
         blocked("shared", "free");
         Wait victim = blocked("shared", "lock");
         blocked("lock", "shared");
@@ -71,7 +71,7 @@ class DeadlockSearchTests {
     }
 
     @Test
-    void aLongCycleIsFoundAndShownInPart() {
+    void longCycleIsFoundAndAbbreviated() {
         for (int i = 0; i < 10_000; i++) {
             blocked("r" + i, "r" + (i + 1) % 10_000);
         }

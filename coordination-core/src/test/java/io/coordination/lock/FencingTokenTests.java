@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class FencingTokenTests {
 
     @Test
-    void theBaseCountsMoreThanAnyHandOver() {
+    void baseOutweighsAnyHandOver() {
         assertThat(FencingToken.of(7, 0).value()).isEqualTo(7 * 1_024);
         assertThat(FencingToken.of(7, FencingToken.BLOCK - 1)).isLessThan(FencingToken.of(8, 0));
         assertThat(FencingToken.of(7, 3))
@@ -18,13 +18,13 @@ class FencingTokenTests {
     }
 
     @Test
-    void aTokenIsPositive() {
+    void tokenMustBePositive() {
         assertThat(new FencingToken(1).value()).isEqualTo(1);
         assertThatIllegalArgumentException().isThrownBy(() -> new FencingToken(0));
     }
 
     @Test
-    void aBaseThatDoesNotFitIsNotCutOff() {
+    void overflowingBaseIsRejected() {
         assertThatExceptionOfType(ArithmeticException.class).isThrownBy(() -> FencingToken.of(1L << 53, 0));
     }
 }

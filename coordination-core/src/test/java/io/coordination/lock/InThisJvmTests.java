@@ -38,12 +38,12 @@ class InThisJvmTests {
     }
 
     @Test
-    void callbacksGetWhatTheThreadHasThatRegistersThem() throws Exception {
+    void callbacksInheritContextOfRegisteringThread() throws Exception {
         ThreadLocal<String> request = new ThreadLocal<>();
         LockManagerBuilder builder = new LockManagerBuilder().decorator(callback -> {
-            String mine = request.get();
+            String captured = request.get();
             return () -> {
-                request.set(mine);
+                request.set(captured);
                 callback.run();
             };
         });
@@ -64,7 +64,7 @@ class InThisJvmTests {
     }
 
     @Test
-    void aDecoratorThatFailsIsNoReasonNotToCallBack() throws Exception {
+    void callbackRunsEvenIfDecoratorFails() throws Exception {
         LockManagerBuilder builder = new LockManagerBuilder().decorator(callback -> {
             throw new IllegalStateException("There is no request.");
         });
@@ -77,7 +77,7 @@ class InThisJvmTests {
     }
 
     @Test
-    void aLeaseExcludesOthersUntilItIsClosed() throws Exception {
+    void leaseExcludesOthersUntilClosed() throws Exception {
         Lease lease = locks.acquire(SEAT);
 
         assertThat(lease.state()).isEqualTo(LeaseState.HELD);
@@ -91,7 +91,7 @@ class InThisJvmTests {
     }
 
     @Test
-    void tokensRise() throws Exception {
+    void tokensIncrease() throws Exception {
         List<FencingToken> tokens = new ArrayList<>();
         for (int i = 0; i < 100; i++) {
             try (Lease lease = locks.acquire(SEAT)) {
@@ -102,15 +102,15 @@ class InThisJvmTests {
     }
 
     @Test
-    void threadsExcludeEachOtherAndEachHasALargerToken() throws Exception {
+    void threadsAreMutuallyExclusiveWithIncreasingTokens() throws Exception {
         int threads = 8;
         int rounds = 500;
         AtomicInteger inside = new AtomicInteger();
         AtomicInteger overlaps = new AtomicInteger();
         List<FencingToken> tokens = Collections.synchronizedList(new ArrayList<>());
-        List<CompletableFuture<Void>> all = new ArrayList<>();
+        List<CompletableFuture<Void>> futures = new ArrayList<>();
         for (int t = 0; t < threads; t++) {
-            all.add(onThread(() -> {
+            futures.add(onThread(() -> {
                 for (int i = 0; i < rounds; i++) {
                     locks.run(SEAT, lease -> {
                         overlaps.addAndGet(inside.getAndIncrement());
@@ -120,15 +120,15 @@ class InThisJvmTests {
                 }
             }));
         }
-        for (CompletableFuture<Void> one : all) {
-            one.get();
+        for (CompletableFuture<Void> item : futures) {
+            item.get();
         }
         assertThat(overlaps).hasValue(0);
         assertThat(tokens).hasSize(threads * rounds).isSorted().doesNotHaveDuplicates();
     }
 
     @Test
-    void aWaiterIsGivenTheNextTokenOfTheBlock() throws Exception {
+    void waiterReceivesNextTokenOfTheBlock() throws Exception {
         Lease first = locks.acquire(SEAT);
         CompletableFuture<Lease> next = locks.acquireAsync(SEAT, LockOptions.defaults());
 
@@ -140,7 +140,7 @@ class InThisJvmTests {
     }
 
     @Test
-    void aFrameMayReenterWithTheSameToken() throws Exception {
+    void frameAllowsReentryWithSameToken() throws Exception {
         locks.run(SEAT, outer -> {
             try (Lease inner = locks.tryAcquire(SEAT, ONCE).orElseThrow()) {
                 assertThat(inner.token()).isEqualTo(outer.token());
@@ -155,7 +155,7 @@ class InThisJvmTests {
     }
 
     @Test
-    void theGrantEndsWithItsLastHandle() throws Exception {
+    void grantEndsWhenLastHandleIsClosed() throws Exception {
         Lease first = locks.acquire(SEAT);
         Lease second = first.reenter();
         first.close();
@@ -172,7 +172,7 @@ class InThisJvmTests {
 
     @Test
     @SuppressWarnings("try") // the handle is closed early on purpose
-    void aThreadLearnsOfTheLossOfAnyLeaseInWhoseFrameItRuns() throws Exception {
+    void ensureHeldDetectsLossOfAnyEnclosingLease() throws Exception {
         locks.ensureHeld();
         try (Lease outer = locks.acquire(SEAT)) {
             LeaseFrame outerFrame = outer.enter();
@@ -191,10 +191,10 @@ class InThisJvmTests {
     }
 
     @Test
-    void optionsMayBeSetByName() throws Exception {
-        LockOptions brief = LockOptions.defaults().withMaximumHold(Duration.ofMillis(50));
+    void optionsCanBeSetByName() throws Exception {
+        LockOptions shortOptions = LockOptions.defaults().withMaximumHold(Duration.ofMillis(50));
         try (DistributedLockManager named = new LockManagerBuilder()
-                .namedOptions(java.util.Map.of("seat", brief))
+                .namedOptions(java.util.Map.of("seat", shortOptions))
                 .build()) {
             assertThat(named.optionsFor(Resource.named("other"))).isEqualTo(LockOptions.defaults());
             awaitLoss(named.acquire(SEAT));
@@ -202,14 +202,14 @@ class InThisJvmTests {
     }
 
     @Test
-    void anotherThreadMayReleaseALease() throws Exception {
+    void leaseCanBeReleasedByAnotherThread() throws Exception {
         Lease lease = locks.acquire(SEAT);
         onThread(lease::close).get();
         assertThat(locks.tryAcquire(SEAT, ONCE)).isPresent();
     }
 
     @Test
-    void aFrameIsClosedOnItsOwnThread() throws Exception {
+    void frameMustBeClosedOnItsOwnThread() throws Exception {
         try (Lease lease = locks.acquire(SEAT)) {
             LeaseFrame frame = lease.enter();
             assertThatThrownBy(() -> onThread(frame::close).get()).hasCauseInstanceOf(IllegalStateException.class);
@@ -218,7 +218,7 @@ class InThisJvmTests {
     }
 
     @Test
-    void aRefusalSaysWhoHoldsItAndWhatToDo() throws Exception {
+    void refusalNamesHolderAndRemedy() throws Exception {
         Lease held = locks.acquire(SEAT);
         assertThatExceptionOfType(LockNotAcquiredException.class)
                 .isThrownBy(() -> locks.acquire(SEAT, LockOptions.defaults().withWaitAtMost(Duration.ofMillis(20))))
@@ -229,31 +229,31 @@ class InThisJvmTests {
     }
 
     @Test
-    void anInterruptEndsAWaitAndLeavesNothingBehind() throws Exception {
+    void interruptEndsWaitAndRemovesWaiter() throws Exception {
         Lease held = locks.acquire(SEAT);
-        CompletableFuture<Throwable> seen = new CompletableFuture<>();
+        CompletableFuture<Throwable> outcome = new CompletableFuture<>();
         Thread waiter = new Thread(() -> {
             try {
                 locks.acquire(SEAT).close();
-                seen.complete(new AssertionError("acquired"));
+                outcome.complete(new AssertionError("acquired"));
             } catch (InterruptedException expected) {
-                seen.complete(expected);
+                outcome.complete(expected);
             }
         });
         waiter.start();
         awaitWaiting(1);
         waiter.interrupt();
 
-        assertThat(seen.get()).isInstanceOf(InterruptedException.class);
+        assertThat(outcome.get()).isInstanceOf(InterruptedException.class);
         assertThat(locks.locks())
                 .singleElement()
-                .satisfies(one -> assertThat(one.waiting()).isZero());
+                .satisfies(item -> assertThat(item.waiting()).isZero());
         held.close();
         assertThat(locks.locks()).isEmpty();
     }
 
     @Test
-    void cancellingAFutureEndsItsWait() throws Exception {
+    void cancelingFutureEndsItsWait() throws Exception {
         Lease held = locks.acquire(SEAT);
         CompletableFuture<Lease> waiting = locks.acquireAsync(SEAT, LockOptions.defaults());
         CompletableFuture<Lease> next = locks.acquireAsync(SEAT, LockOptions.defaults());
@@ -266,7 +266,7 @@ class InThisJvmTests {
     }
 
     @Test
-    void anAsynchronousCallHoldsTheLeaseUntilItsStageCompletes() throws Exception {
+    void asyncCallHoldsLeaseUntilStageCompletes() throws Exception {
         CompletableFuture<String> work = new CompletableFuture<>();
         CompletableFuture<String> result = locks.callAsync(SEAT, LockOptions.defaults(), lease -> work);
         assertThat(locks.tryAcquire(SEAT, ONCE)).isEmpty();
@@ -278,7 +278,7 @@ class InThisJvmTests {
     }
 
     @Test
-    void cancellingAnAsynchronousCallCancelsItsWorkAndReleases() {
+    void cancelingAsyncCallCancelsWorkAndReleasesLease() {
         CompletableFuture<String> work = new CompletableFuture<>();
         CompletableFuture<String> result = locks.callAsync(SEAT, LockOptions.defaults(), lease -> work);
         result.cancel(true);
@@ -288,7 +288,7 @@ class InThisJvmTests {
     }
 
     @Test
-    void aBodyThatFailsReleases() {
+    void failingBodyReleasesLease() {
         assertThatThrownBy(() -> locks.run(SEAT, lease -> {
                     throw new java.io.IOException("printer on fire");
                 }))
@@ -308,14 +308,14 @@ class InThisJvmTests {
     }
 
     @Test
-    void aLeaseWithoutRenewalEndsAndItsHolderIsTold() throws Exception {
-        LockOptions brief =
+    void unrenewedLeaseExpiresAndNotifiesHolder() throws Exception {
+        LockOptions shortOptions =
                 LockOptions.defaults().withLease(Duration.ofMillis(50)).withRenew(false);
-        CompletableFuture<LeaseLoss> news = new CompletableFuture<>();
-        Lease lease = locks.acquire(SEAT, brief);
-        lease.onLost(news::complete);
+        CompletableFuture<LeaseLoss> reportedLoss = new CompletableFuture<>();
+        Lease lease = locks.acquire(SEAT, shortOptions);
+        lease.onLost(reportedLoss::complete);
 
-        assertThat(news.get().reason()).isEqualTo(LeaseLoss.Reason.EXPIRED);
+        assertThat(reportedLoss.get().reason()).isEqualTo(LeaseLoss.Reason.EXPIRED);
         assertThat(lease.state()).isEqualTo(LeaseState.LOST);
         assertThatExceptionOfType(LeaseLostException.class).isThrownBy(lease::ensureHeld);
         Lease successor = locks.acquire(SEAT);
@@ -326,7 +326,7 @@ class InThisJvmTests {
     }
 
     @Test
-    void aLostLeaseFailsTheCallButNeverHidesItsOwnException() {
+    void lostLeaseFailsCallWithoutHidingItsException() {
         assertThatExceptionOfType(LeaseLostException.class)
                 .isThrownBy(() -> locks.run(SEAT, lease -> locks.revoke(SEAT)));
         assertThatThrownBy(() -> locks.run(SEAT, lease -> {
@@ -335,17 +335,17 @@ class InThisJvmTests {
                 }))
                 .hasMessage("own")
                 .satisfies(
-                        own -> assertThat(own.getSuppressed()).singleElement().isInstanceOf(LeaseLostException.class));
+                        failure -> assertThat(failure.getSuppressed()).singleElement().isInstanceOf(LeaseLostException.class));
     }
 
     @Test
-    void interruptOnLossReachesTheBodyAndDoesNotStayBehind() {
-        LockOptions brief = LockOptions.defaults()
+    void interruptOnLossReachesBodyAndIsCleared() {
+        LockOptions shortOptions = LockOptions.defaults()
                 .withLease(Duration.ofMillis(50))
                 .withRenew(false)
                 .withOnLost(OnLost.INTERRUPT);
         assertThatExceptionOfType(LeaseLostException.class)
-                .isThrownBy(() -> locks.run(SEAT, brief, lease -> {
+                .isThrownBy(() -> locks.run(SEAT, shortOptions, lease -> {
                     while (!Thread.currentThread().isInterrupted()) {
                         Thread.onSpinWait();
                     }
@@ -354,19 +354,19 @@ class InThisJvmTests {
     }
 
     @Test
-    void aLeaseEndsAtItsMaximumHold() throws Exception {
+    void leaseEndsAtMaximumHold() throws Exception {
         LockOptions options = LockOptions.defaults().withMaximumHold(Duration.ofMillis(50));
         Lease lease = locks.acquire(SEAT, options);
-        CompletableFuture<LeaseLoss> news = new CompletableFuture<>();
-        lease.onLost(news::complete);
-        assertThat(news.get().reason()).isEqualTo(LeaseLoss.Reason.MAXIMUM_HOLD);
+        CompletableFuture<LeaseLoss> reportedLoss = new CompletableFuture<>();
+        lease.onLost(reportedLoss::complete);
+        assertThat(reportedLoss.get().reason()).isEqualTo(LeaseLoss.Reason.MAXIMUM_HOLD);
     }
 
     @Test
-    void shuttingDownSendsWaitersAwayAndEndsWithTheLastLease() throws Exception {
+    void shutdownRefusesWaitersAndAwaitsLastLease() throws Exception {
         Lease held = locks.acquire(SEAT);
         CompletableFuture<Lease> waiting = locks.acquireAsync(SEAT, LockOptions.defaults());
-        CompletableFuture<Void> down = locks.shutDown();
+        CompletableFuture<Void> shutdown = locks.shutDown();
 
         assertThatThrownBy(waiting::get)
                 .cause()
@@ -374,24 +374,24 @@ class InThisJvmTests {
                         LockNotAcquiredException.class,
                         refused -> assertThat(refused.reason()).isEqualTo(LockNotAcquiredException.Reason.SHUT_DOWN));
         assertThatThrownBy(() -> locks.acquire(Resource.named("other"))).isInstanceOf(LockNotAcquiredException.class);
-        assertThat(down).isNotDone();
+        assertThat(shutdown).isNotDone();
         assertThat(held.state()).isEqualTo(LeaseState.HELD);
 
         held.close();
-        down.get();
+        shutdown.get();
     }
 
     @Test
-    void beyondItsLimitsAManagerRefuses() throws Exception {
+    void managerRefusesBeyondItsLimits() throws Exception {
         try (DistributedLockManager small =
                 new LockManagerBuilder().maximumWaiting(1).maximumResources(2).build()) {
-            Lease one = small.acquire(Resource.named("one"));
+            Lease item = small.acquire(Resource.named("one"));
             CompletableFuture<Lease> waiting = small.acquireAsync(Resource.named("one"), LockOptions.defaults());
             assertThatThrownBy(() -> small.acquire(Resource.named("one")))
                     .isInstanceOfSatisfying(
                             LockNotAcquiredException.class,
                             full -> assertThat(full.reason()).isEqualTo(LockNotAcquiredException.Reason.FULL));
-            one.close();
+            item.close();
             waiting.get().close();
             small.acquire(Resource.named("one"));
             small.acquire(Resource.named("two"));
@@ -401,7 +401,7 @@ class InThisJvmTests {
     }
 
     @Test
-    void anExecutorThatRejectsAndListenersThatThrowHarmNobodyElse() throws Exception {
+    void failingExecutorAndObserverDoNotAffectOthers() throws Exception {
         java.util.concurrent.Executor rejecting = task -> {
             throw new java.util.concurrent.RejectedExecutionException("shut down");
         };
@@ -427,9 +427,9 @@ class InThisJvmTests {
     }
 
     @Test
-    void aLeaseTakesABoundedNumberOfListeners() throws Exception {
+    void numberOfLossListenersIsLimited() throws Exception {
         try (Lease lease = locks.acquire(SEAT)) {
-            for (int i = 0; i < LossListeners.MOST; i++) {
+            for (int i = 0; i < LossListeners.MAX_LISTENERS; i++) {
                 lease.onLost(loss -> {});
             }
             assertThatIllegalStateException().isThrownBy(() -> lease.onLost(loss -> {}));
@@ -438,13 +438,13 @@ class InThisJvmTests {
 
     /** Uses virtual threads if the JDK supports them. */
     @Test
-    void aThousandThreadsTakeTurns() throws Exception {
+    void thousandThreadsAreMutuallyExclusive() throws Exception {
         AtomicInteger inside = new AtomicInteger();
         AtomicInteger overlaps = new AtomicInteger();
-        List<CompletableFuture<Void>> all = new ArrayList<>();
+        List<CompletableFuture<Void>> futures = new ArrayList<>();
         for (int i = 0; i < 1_000; i++) {
             CompletableFuture<Void> done = new CompletableFuture<>();
-            startLightThread(() -> {
+            startVirtualThreadIfAvailable(() -> {
                 try {
                     locks.run(SEAT, lease -> {
                         overlaps.addAndGet(inside.getAndIncrement());
@@ -455,17 +455,17 @@ class InThisJvmTests {
                     done.completeExceptionally(failed);
                 }
             });
-            all.add(done);
+            futures.add(done);
         }
-        for (CompletableFuture<Void> one : all) {
-            one.get();
+        for (CompletableFuture<Void> item : futures) {
+            item.get();
         }
         assertThat(overlaps).hasValue(0);
         assertThat(locks.locks()).isEmpty();
     }
 
     @Test
-    void manyNamesLeaveNextToNothingBehind() throws Exception {
+    void manyNamesLeaveLittleStateBehind() throws Exception {
         var time = new io.coordination.runtime.SystemTimeSource();
         LocalLeaseStore store = new LocalLeaseStore(time);
         try (DistributedLockManager manager =
@@ -473,7 +473,7 @@ class InThisJvmTests {
             for (int i = 0; i < NAMES; i++) {
                 manager.acquire(Resource.of("order", Integer.toString(i))).close();
             }
-            assertThat(store.size()).isLessThanOrEqualTo(LocalLeaseStore.FIRST_LOOK);
+            assertThat(store.size()).isLessThanOrEqualTo(LocalLeaseStore.INITIAL_SWEEP_THRESHOLD);
             assertThat(manager.locks()).isEmpty();
             // No resources are held, so the shutdown completes immediately.
             assertThat(manager.shutDown()).isCompleted();
@@ -481,7 +481,7 @@ class InThisJvmTests {
     }
 
     @Test
-    void badNamesAreShownEscaped() {
+    void invalidNamesAreEscapedInMessages() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Resource.named("seat\n12"))
                 .withMessageContaining("seat\\u000a12");
@@ -494,20 +494,20 @@ class InThisJvmTests {
     }
 
     @Test
-    void badDurationsAreRefused() {
-        LockOptions good = LockOptions.defaults();
-        for (Duration bad : List.of(Duration.ZERO, Duration.ofMillis(-1), Duration.ofDays(366))) {
+    void invalidDurationsAreRejected() {
+        LockOptions defaults = LockOptions.defaults();
+        for (Duration invalid : List.of(Duration.ZERO, Duration.ofMillis(-1), Duration.ofDays(366))) {
             assertThatIllegalArgumentException()
-                    .isThrownBy(() -> good.withLease(bad))
+                    .isThrownBy(() -> defaults.withLease(invalid))
                     .withMessageContaining("lease");
-            assertThatIllegalArgumentException().isThrownBy(() -> good.withRetryInterval(bad));
-            assertThatIllegalArgumentException().isThrownBy(() -> good.withMaximumHold(bad));
+            assertThatIllegalArgumentException().isThrownBy(() -> defaults.withRetryInterval(invalid));
+            assertThatIllegalArgumentException().isThrownBy(() -> defaults.withMaximumHold(invalid));
         }
-        assertThatIllegalArgumentException().isThrownBy(() -> good.withWaitAtMost(Duration.ofMillis(-1)));
-        assertThatIllegalArgumentException().isThrownBy(() -> good.withMaxRetries(-1));
+        assertThatIllegalArgumentException().isThrownBy(() -> defaults.withWaitAtMost(Duration.ofMillis(-1)));
+        assertThatIllegalArgumentException().isThrownBy(() -> defaults.withMaxRetries(-1));
     }
 
-    private static void startLightThread(Runnable work) throws ReflectiveOperationException {
+    private static void startVirtualThreadIfAvailable(Runnable work) throws ReflectiveOperationException {
         if (Runtime.version().feature() >= 21) {
             Thread.class.getMethod("startVirtualThread", Runnable.class).invoke(null, work);
         } else {

@@ -11,7 +11,7 @@ class LockOptionsTests {
     private static final LockOptions DEFAULTS = LockOptions.defaults();
 
     @Test
-    void eachOptionIsSetAlone() {
+    void eachOptionIsSetIndependently() {
         LockOptions all = DEFAULTS.withLease(Duration.ofSeconds(1))
                 .withWaitAtMost(Duration.ofSeconds(2))
                 .withRetryInterval(Duration.ofSeconds(3))
@@ -33,7 +33,7 @@ class LockOptionsTests {
     }
 
     @Test
-    void theWaitIsGivenOrFollowsFromTheRetries() {
+    void waitIsExplicitOrDerivedFromRetries() {
         assertThat(DEFAULTS.waitNanos()).isEqualTo(Duration.ofSeconds(30).toNanos());
         assertThat(DEFAULTS.withMaxRetries(2).waitNanos())
                 .isEqualTo(Duration.ofMillis(200).toNanos());
@@ -42,22 +42,22 @@ class LockOptionsTests {
     }
 
     @Test
-    void theEndsOfTheRangesAreAllowed() {
-        Duration shortest = Duration.ofMillis(1);
-        Duration longest = LockOptions.LONGEST;
-        assertThat(DEFAULTS.withLease(shortest).withMaximumHold(longest))
+    void boundaryValuesAreAccepted() {
+        Duration minimum = Duration.ofMillis(1);
+        Duration maximum = LockOptions.LONGEST;
+        assertThat(DEFAULTS.withLease(minimum).withMaximumHold(maximum))
                 .extracting(LockOptions::lease, LockOptions::maximumHold)
-                .containsExactly(shortest, longest);
-        assertThat(DEFAULTS.withLease(longest).withRetryInterval(longest))
+                .containsExactly(minimum, maximum);
+        assertThat(DEFAULTS.withLease(maximum).withRetryInterval(maximum))
                 .extracting(LockOptions::lease, LockOptions::retryInterval)
-                .containsExactly(longest, longest);
+                .containsExactly(maximum, maximum);
         assertThat(DEFAULTS.withWaitAtMost(Duration.ZERO).withMaxRetries(0))
                 .extracting(LockOptions::waitAtMost, LockOptions::maxRetries)
                 .containsExactly(Duration.ZERO, 0);
     }
 
     @Test
-    void beyondThemTheMessageNamesTheOption() {
+    void outOfRangeErrorNamesTheOption() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> DEFAULTS.withLease(Duration.ofNanos(999_999)))
                 .withMessageContaining("lease")

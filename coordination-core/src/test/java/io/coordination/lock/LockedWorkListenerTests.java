@@ -37,7 +37,7 @@ class LockedWorkListenerTests {
     }
 
     @Test
-    void itRunsOnceForEachGrantAndNotForReentry() throws InterruptedException {
+    void listenerRunsOncePerGrantAndNotOnReentry() throws InterruptedException {
         locks.run(FIRST, outer -> locks.run(FIRST, inner -> {}));
         locks.run(FIRST, OPTIONS.withPermits(3), lease -> {});
 
@@ -45,14 +45,14 @@ class LockedWorkListenerTests {
     }
 
     @Test
-    void itRunsOnceAfterTheLastOfSeveralLocks() throws InterruptedException {
+    void listenerRunsOnceAfterLastOfSeveralLocks() throws InterruptedException {
         locks.runAll(List.of(FIRST, SECOND), both -> {});
 
         assertThat(calls).containsExactly(2);
     }
 
     @Test
-    void itRunsBeforeAnAsynchronousBody() {
+    void listenerRunsBeforeAsyncBody() {
         Function<Lease, CompletableFuture<Integer>> body = lease -> CompletableFuture.completedFuture(calls.size());
 
         assertThat(locks.callAsync(FIRST, OPTIONS, body)).isCompletedWithValue(1);
@@ -61,7 +61,7 @@ class LockedWorkListenerTests {
     }
 
     @Test
-    void itsFailureReachesTheCallerAndReleasesTheLocks() {
+    void listenerFailureReachesCallerAndReleasesLocks() {
         failure = new IllegalStateException("the database is down");
 
         assertThatThrownBy(() -> locks.acquireAll(List.of(FIRST, SECOND))).isSameAs(failure);

@@ -17,40 +17,40 @@ class LossListenersTests {
             LeaseLoss.Reason.EXPIRED);
 
     private final LossListeners listeners = new LossListeners();
-    private final List<LeaseLoss> told = new ArrayList<>();
+    private final List<LeaseLoss> notified = new ArrayList<>();
 
     @Test
-    void eachListenerIsToldOnce() {
-        listeners.add(told::add);
+    void eachListenerIsNotifiedOnce() {
+        listeners.add(notified::add);
         listeners.fire(LOSS);
         listeners.fire(LOSS);
-        assertThat(told).containsExactly(LOSS);
+        assertThat(notified).containsExactly(LOSS);
     }
 
     @Test
-    void whoComesAfterTheLossIsToldAtOnce() {
+    void listenerAddedAfterLossIsNotifiedImmediately() {
         listeners.fire(LOSS);
-        listeners.add(told::add);
-        assertThat(told).containsExactly(LOSS);
+        listeners.add(notified::add);
+        assertThat(notified).containsExactly(LOSS);
     }
 
     @Test
-    void whoWasRemovedIsNotTold() {
-        Consumer<LeaseLoss> listener = told::add;
+    void removedListenerIsNotNotified() {
+        Consumer<LeaseLoss> listener = notified::add;
         listeners.remove(listener);
         listeners.add(listener);
         listeners.remove(listener);
         listeners.fire(LOSS);
-        assertThat(told).isEmpty();
+        assertThat(notified).isEmpty();
     }
 
     @Test
-    void oneThatFailsDoesNotKeepTheOthersFromBeingTold() {
+    void failingListenerDoesNotAffectOthers() {
         listeners.add(loss -> {
             throw new IllegalStateException("broken listener");
         });
-        listeners.add(told::add);
+        listeners.add(notified::add);
         listeners.fire(LOSS);
-        assertThat(told).containsExactly(LOSS);
+        assertThat(notified).containsExactly(LOSS);
     }
 }

@@ -9,13 +9,13 @@ import org.junit.jupiter.api.Test;
 class ResourceTests {
 
     @Test
-    void aResourceIsShownWithItsKeyIfItHasOne() {
+    void toStringIncludesKeyIfPresent() {
         assertThat(Resource.named("report")).hasToString("\"report\"");
         assertThat(Resource.of("seat", "A-12")).hasToString("\"seat\" [A-12]");
     }
 
     @Test
-    void nameAndKeyHaveAMostTogether() {
+    void nameAndKeyShareAMaximumLength() {
         assertThat(Resource.of("seat", "x".repeat(Resource.LONGEST - 4)).key()).hasSize(Resource.LONGEST - 4);
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Resource.of("seat", "x".repeat(Resource.LONGEST - 3)))
@@ -24,7 +24,7 @@ class ResourceTests {
     }
 
     @Test
-    void whatIsShownOfABadNameIsShort() {
+    void invalidNameIsTruncatedInErrorMessage() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Resource.named("\t" + "x".repeat(79)))
                 .withMessageContaining("\\u0009" + "x".repeat(79) + "\"");
@@ -34,11 +34,11 @@ class ResourceTests {
     }
 
     @Test
-    void halfACharacterIsRefusedAndAWholeOneIsNot() {
+    void unpairedSurrogatesAreRejected() {
         assertThat(Resource.of("seat", "\uD83D\uDD11").key()).hasSize(2);
-        for (String half : List.of("\uD83D", "\uDD11", "\uDD11\uD83D", "a\uD83Db")) {
+        for (String unpaired : List.of("\uD83D", "\uDD11", "\uDD11\uD83D", "a\uD83Db")) {
             assertThatIllegalArgumentException()
-                    .isThrownBy(() -> Resource.of("seat", half))
+                    .isThrownBy(() -> Resource.of("seat", unpaired))
                     .withMessageContaining("lock key must not contain unpaired surrogates")
                     .withMessageContaining("\\ud");
         }

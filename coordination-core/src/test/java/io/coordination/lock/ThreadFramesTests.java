@@ -15,18 +15,18 @@ class ThreadFramesTests {
     void framesMayBeClosedInAnyOrder() throws InterruptedException {
         SplittableRandom random = new SplittableRandom(1);
         List<Entered> open = new ArrayList<>();
-        LockOptions once = LockOptions.defaults().withWaitAtMost(Duration.ZERO);
+        LockOptions noWait = LockOptions.defaults().withWaitAtMost(Duration.ZERO);
         try (var locks = DistributedLockManager.inThisJvm()) {
             for (int step = 0; step < 5_000; step++) {
                 if (open.size() < random.nextInt(20)) {
                     // Succeeds only if the lock is free or an open frame holds it
-                    Lease lease = locks.acquire(Resource.of("seat", "" + random.nextInt(5)), once);
+                    Lease lease = locks.acquire(Resource.of("seat", "" + random.nextInt(5)), noWait);
                     open.add(new Entered(lease, lease.enter()));
                 } else if (!open.isEmpty()) {
                     Entered closing = open.remove(random.nextInt(open.size()));
                     closing.frame.close();
                     if (open.stream().noneMatch(each -> each.lease.resource().equals(closing.lease.resource()))) {
-                        assertThat(locks.tryAcquire(closing.lease.resource(), once))
+                        assertThat(locks.tryAcquire(closing.lease.resource(), noWait))
                                 .isEmpty();
                     }
                     closing.lease.close();

@@ -32,14 +32,14 @@ class TurnExecutorTests {
     }
 
     @Test
-    void executesOnTheCallingThread() throws Exception {
+    void executeRunsOnCallingThread() throws Exception {
         Thread caller = Thread.currentThread();
         Thread body = executor.execute(Operation.of("who", context -> Thread.currentThread()));
         assertThat(body).isSameAs(caller);
     }
 
     @Test
-    void submitsToAWorker() throws Exception {
+    void submitRunsOnWorkerThread() throws Exception {
         OperationHandle<Thread> handle = executor.submit(Operation.of("who", context -> Thread.currentThread()));
         assertThat(handle.await()).isNotSameAs(Thread.currentThread());
         OperationReport report = handle.settled().get(10, TimeUnit.SECONDS);
@@ -49,7 +49,7 @@ class TurnExecutorTests {
     }
 
     @Test
-    void throwsWhatTheBodyThrowsAfterTheRollback() {
+    void rethrowsBodyExceptionAfterRollback() {
         assertThatThrownBy(() -> executor.execute(Operation.<String>of("fails", context -> {
                             throw new IllegalArgumentException("no");
                         })
@@ -69,7 +69,7 @@ class TurnExecutorTests {
     }
 
     @Test
-    void undoesNestedOnesInReverseOrder() {
+    void rollsBackNestedOperationsInReverseOrder() {
         assertThatThrownBy(() -> executor.execute(Operation.of("outer", outer -> {
                             for (int i = 0; i < 3; i++) {
                                 int number = i;
@@ -84,7 +84,7 @@ class TurnExecutorTests {
     }
 
     @Test
-    void tenLevelsOfNestingNeedOneTurn() throws Exception {
+    void deeplyNestedOperationsShareOneTurn() throws Exception {
         assertThat(executor.execute(nested(10))).isEqualTo(10);
     }
 
@@ -93,25 +93,25 @@ class TurnExecutorTests {
     }
 
     @Test
-    void aTimeOutIsToldAtOnceAndUndoneAfterTheBodyHasLeft() throws Exception {
+    void timeoutIsReportedBeforeBodyEndsAndRollbackAfter() throws Exception {
         // The clock does not advance until the body has started
         AtomicLong micros = new AtomicLong();
         try (AtomicOperationExecutor timed = new OperationExecutorBuilder()
                 .timeSource(() -> new Moment(1_000 * micros.get(), micros.get()))
                 .build()) {
-            CountDownLatch begun = new CountDownLatch(1);
-            CountDownLatch leave = new CountDownLatch(1);
+            CountDownLatch started = new CountDownLatch(1);
+            CountDownLatch release = new CountDownLatch(1);
             AtomicBoolean inside = new AtomicBoolean();
             OperationHandle<Void> handle = timed.submit(Operation.<Void>of("slow", context -> {
                         inside.set(true);
-                        begun.countDown();
-                        awaitUninterruptibly(leave);
+                        started.countDown();
+                        awaitUninterruptibly(release);
                         inside.set(false);
                         return null;
                     })
                     .withTimeout(Duration.ofMillis(10))
                     .withRollback(context -> log.add("inside " + inside.get() + " " + context.body())));
-            begun.await();
+            started.await();
             micros.set(10_000);
             assertThatThrownBy(handle::await)
                     .isInstanceOf(OperationTimeoutException.class)
@@ -120,7 +120,7 @@ class TurnExecutorTests {
             assertThat(handle.settled()).isNotDone();
             OperationHandle<String> next = timed.submit(Operation.of("next", context -> "next"));
             assertThat(next.state()).isEqualTo(OperationState.QUEUED);
-            leave.countDown();
+            release.countDown();
             OperationReport report = handle.settled().get(10, TimeUnit.SECONDS);
             assertThat(report.late()).isTrue();
             assertThat(log).containsExactly("inside false SUCCEEDED");
@@ -140,7 +140,7 @@ class TurnExecutorTests {
     }
 
     @Test
-    void aWaitWithinATurnLendsIt() throws Exception {
+    void waitingOperationLendsItsTurn() throws Exception {
         String result = executor.execute(Operation.of("outer", context -> {
             OperationHandle<String> inner =
                     executor.submit(Operation.of("inner", inside -> "inner").withId("a"));
@@ -153,7 +153,7 @@ class TurnExecutorTests {
     }
 
     @Test
-    void twoThatWaitForEachOtherAreToldSo() throws Exception {
+    void operationWaitingForItselfIsADeadlock() throws Exception {
         CompletableFuture<OperationHandle<Object>> self = new CompletableFuture<>();
         OperationHandle<Object> handle = executor.submit(
                 Operation.of("self", context -> self.get().await()).withId("me"));
@@ -164,7 +164,7 @@ class TurnExecutorTests {
     }
 
     @Test
-    void aDeepRecursionOfWaitsIsACycle() {
+    void dependencyCycleIsRejected() {
         assertThatThrownBy(() -> executor.submitAll(List.of(
                         Operation.of("a", context -> 1).withId("a").dependsOn("b"),
                         Operation.of("b", context -> 1).withId("b").dependsOn("c"),
@@ -176,7 +176,7 @@ class TurnExecutorTests {
     }
 
     @Test
-    void retriesBeforeItUndoes() throws Exception {
+    void retriesBeforeRollingBack() throws Exception {
         AtomicInteger attempts = new AtomicInteger();
         int result = executor.execute(Operation.of("flaky", context -> {
                     if (attempts.incrementAndGet() < 3) {
@@ -191,7 +191,7 @@ class TurnExecutorTests {
     }
 
     @Test
-    void anAsynchronousOneHoldsItsTurnUntilItsStageCompletes() throws Exception {
+    void asyncOperationHoldsTurnUntilStageCompletes() throws Exception {
         CompletableFuture<String> stage = new CompletableFuture<>();
         OperationHandle<String> async = executor.submit(Operation.ofAsync("async", context -> stage));
         OperationHandle<String> next = executor.submit(Operation.of("next", context -> "next"));
@@ -202,18 +202,18 @@ class TurnExecutorTests {
     }
 
     @Test
-    void whatDependsOnAFailureIsSkippedWithThePath() {
+    void dependentsOfFailedOperationAreSkipped() {
         OperationHandle<?> first;
-        CountDownLatch go = new CountDownLatch(1);
+        CountDownLatch proceed = new CountDownLatch(1);
         first = executor.submit(Operation.of("a", context -> {
-                    go.await();
+                    proceed.await();
                     throw new IllegalStateException("broken");
                 })
                 .withId("a"));
         executor.submit(Operation.of("b", context -> log.add("b")).withId("b").dependsOn("a"));
         OperationHandle<?> last = executor.submit(
                 Operation.of("c", context -> log.add("c")).withId("c").dependsOn("b"));
-        go.countDown();
+        proceed.countDown();
         assertThatThrownBy(first::await).hasMessage("broken");
         assertThatThrownBy(last::await)
                 .isInstanceOfSatisfying(
@@ -224,49 +224,49 @@ class TurnExecutorTests {
     }
 
     @Test
-    void manyThreadsNeverOverlap() throws Exception {
+    void submittedOperationsNeverOverlap() throws Exception {
         AtomicInteger inside = new AtomicInteger();
-        AtomicInteger most = new AtomicInteger();
+        AtomicInteger maxConcurrent = new AtomicInteger();
         List<OperationHandle<?>> handles = new ArrayList<>();
         // The queue has capacity for all of them, however slow the workers are
         for (int i = 0; i < 900; i++) {
             handles.add(executor.submit(Operation.of("one", context -> {
-                most.accumulateAndGet(inside.incrementAndGet(), Math::max);
+                maxConcurrent.accumulateAndGet(inside.incrementAndGet(), Math::max);
                 return inside.decrementAndGet();
             })));
         }
         for (OperationHandle<?> handle : handles) {
             handle.settled().get(30, TimeUnit.SECONDS);
         }
-        assertThat(most).hasValue(1);
+        assertThat(maxConcurrent).hasValue(1);
         assertThat(executor.counts().running()).isZero();
     }
 
     @Test
-    void shutsDownWhenTheLastOneIsOver() throws Exception {
-        CountDownLatch go = new CountDownLatch(1);
+    void shutdownCompletesAfterLastOperation() throws Exception {
+        CountDownLatch proceed = new CountDownLatch(1);
         OperationHandle<?> running = executor.submit(Operation.of("running", context -> {
-            go.await();
+            proceed.await();
             return 1;
         }));
         OperationHandle<?> queued = executor.submit(Operation.of("queued", context -> 1));
         OperationHandle<?> critical =
                 executor.submit(Operation.of("critical", context -> 1).withPriority(Priority.CRITICAL));
-        CompletableFuture<?> end = executor.shutDown();
-        assertThat(end).isNotDone();
+        CompletableFuture<?> termination = executor.shutDown();
+        assertThat(termination).isNotDone();
         assertThatThrownBy(() -> executor.submit(Operation.of("late", context -> 1)))
                 .isInstanceOfSatisfying(
                         OperationRejectedException.class,
                         refused -> assertThat(refused.reason()).isEqualTo(Reason.SHUT_DOWN));
         assertThatThrownBy(queued::await).isInstanceOf(OperationCancelledException.class);
-        go.countDown();
-        end.get(10, TimeUnit.SECONDS);
+        proceed.countDown();
+        termination.get(10, TimeUnit.SECONDS);
         assertThat(running.await()).isEqualTo(1);
         assertThat(critical.await()).isEqualTo(1);
     }
 
     @Test
-    void aGroupRunsItsMembersInTheOrderOfTheirDependencies() throws Exception {
+    void groupRunsMembersInDependencyOrder() throws Exception {
         executor.execute(Operation.group(
                 "group",
                 List.of(
@@ -277,7 +277,7 @@ class TurnExecutorTests {
     }
 
     @Test
-    void aWaitForWhatComesAfterTheOuterOneIsADeadlock() {
+    void waitingForDependentOfNestedOperationIsADeadlock() {
         assertThatThrownBy(() -> executor.execute(Operation.of("outer", context -> {
                             executor.execute(Operation.of("inner", inside -> 1).withId("inner"));
                             return executor.submit(
@@ -289,7 +289,7 @@ class TurnExecutorTests {
     }
 
     @Test
-    void shutsDownAtOnceWhenNothingRuns() throws Exception {
+    void idleExecutorShutsDownImmediately() throws Exception {
         executor.shutDown().get(10, TimeUnit.SECONDS);
     }
 }

@@ -15,7 +15,7 @@ class DataDirectoryTests {
     Path temporary;
 
     @Test
-    void whatIsStoredIsFoundByTheNextProcess() {
+    void storedBoundSurvivesRestart() {
         try (DataDirectory directory = open("box-a")) {
             assertThat(directory.stored()).isZero();
             assertThat(directory.raise(1_000)).isCompleted();
@@ -28,7 +28,7 @@ class DataDirectoryTests {
     }
 
     @Test
-    void incarnationsRiseEvenIfTheClockWasSetBack() {
+    void incarnationsIncreaseEvenIfClockWasSetBack() {
         try (DataDirectory directory = open("box-a")) {
             assertThat(directory.nextIncarnation(5_000)).isEqualTo(5_000);
         }
@@ -39,7 +39,7 @@ class DataDirectoryTests {
     }
 
     @Test
-    void aSecondProcessOfTheNodeIsRefused() {
+    void secondProcessWithSameNodeIdIsRejected() {
         try (DataDirectory first = open("box-a")) {
             assertThat(first.stored()).isZero();
             assertThatThrownBy(() -> open("box-a"))
@@ -50,7 +50,7 @@ class DataDirectoryTests {
     }
 
     @Test
-    void thatOfAnotherNodeIsRefused() {
+    void directoryOfAnotherInstanceIsRejected() {
         try (DataDirectory directory = open("box-a")) {
             assertThat(directory.raise(7)).isCompleted();
         }
@@ -64,7 +64,7 @@ class DataDirectoryTests {
     }
 
     @Test
-    void aDamagedFileIsNotTakenForAnEmptyOne() throws IOException {
+    void corruptFileIsNotTreatedAsEmpty() throws IOException {
         Files.writeString(temporary.resolve("token-ceiling"), "box-a\n12x\n");
         assertThatThrownBy(() -> open("box-a"))
                 .isInstanceOf(DataDirectoryException.class)
@@ -72,7 +72,7 @@ class DataDirectoryTests {
     }
 
     @Test
-    void whatCannotBeWrittenIsRefusedAtOnce() throws IOException {
+    void unwritableDirectoryIsRejectedImmediately() throws IOException {
         Path file = Files.createFile(temporary.resolve("a-file"));
         assertThatThrownBy(() -> new DataDirectory(file.resolve("below"), "box-a", Runnable::run))
                 .isInstanceOf(DataDirectoryException.class)
@@ -81,7 +81,7 @@ class DataDirectoryTests {
     }
 
     @Test
-    void aBoundThatCannotBeStoredFails() throws IOException {
+    void raiseFailsIfBoundCannotBeStored() throws IOException {
         try (DataDirectory directory = open("box-a")) {
             // Block the path of the temporary file that is written first
             Files.createDirectories(temporary.resolve("token-ceiling.new").resolve("full"));

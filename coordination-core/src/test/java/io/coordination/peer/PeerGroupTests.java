@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class PeerGroupTests {
 
     @Test
-    void theFingerprintIsThatOfVersion1() {
+    void fingerprintMatchesVersion1() {
         PeerGroup group =
                 new PeerGroup(List.of("box-c", "box-a", "box-b"), Duration.ofSeconds(10), Duration.ofSeconds(1), true);
         assertThat(group.fingerprint())
@@ -19,18 +19,18 @@ class PeerGroupTests {
     }
 
     @Test
-    void timesAreLongerThanZeroAndNoLongerThanADay() {
-        for (Duration wrong : List.of(
+    void durationsMustBePositiveAndAtMostOneDay() {
+        for (Duration invalid : List.of(
                 Duration.ZERO,
                 Duration.ofSeconds(-1),
                 Duration.ofDays(1).plusNanos(1),
                 Duration.ofSeconds(Long.MAX_VALUE))) {
             assertThatIllegalArgumentException()
-                    .isThrownBy(() -> new PeerGroup(List.of("a"), wrong, Duration.ofSeconds(1), true))
+                    .isThrownBy(() -> new PeerGroup(List.of("a"), invalid, Duration.ofSeconds(1), true))
                     .withMessageContaining("longestGrant")
-                    .withMessageContaining(wrong.toString());
+                    .withMessageContaining(invalid.toString());
             assertThatIllegalArgumentException()
-                    .isThrownBy(() -> new PeerGroup(List.of("a"), Duration.ofSeconds(1), wrong, true))
+                    .isThrownBy(() -> new PeerGroup(List.of("a"), Duration.ofSeconds(1), invalid, true))
                     .withMessageContaining("maxClockDifference");
         }
     }

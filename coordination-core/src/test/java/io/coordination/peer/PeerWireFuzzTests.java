@@ -16,18 +16,18 @@ class PeerWireFuzzTests {
             new WireFuzz(body -> PeerWire.encode(PeerWire.decode(WireSamples.BOX_A, "box-b", body)));
 
     @Test
-    void damagedMessagesAreReadOrRefused() {
+    void corruptedMessagesAreDecodedOrRejected() {
         SplittableRandom random = new SplittableRandom(WireFuzz.seed());
         List<Body> messages = new ArrayList<>();
         WireSamples.all().values().forEach(sample -> messages.add(PeerWire.encode(sample)));
         while (messages.size() < MESSAGES) {
             messages.add(PeerWire.encode(new RandomMessages(random.nextLong()).next()));
         }
-        fuzz.damaged(messages);
+        fuzz.fuzzWithMutations(messages);
     }
 
     @Test
-    void nastyInputsAreRefusedForTheirReasonAndCostLittle() {
-        fuzz.nasty(WireLines.of(PeerWireFuzzTests.class, "wire-nasty.txt"));
+    void maliciousInputsAreRejectedCheaply() {
+        fuzz.assertHostileInputsRejected(WireLines.of(PeerWireFuzzTests.class, "wire-nasty.txt"));
     }
 }

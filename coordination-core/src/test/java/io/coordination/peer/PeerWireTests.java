@@ -34,7 +34,7 @@ class PeerWireTests {
     private static final Duration LEASE = Duration.ofSeconds(10);
 
     @Test
-    void whatIsSentArrives() throws MalformedMessageException {
+    void messagesSurviveRoundTrip() throws MalformedMessageException {
         for (long seed = 0; seed < 100; seed++) {
             RandomMessages messages = new RandomMessages(seed);
             for (int kind = 0; kind < messages.kinds(); kind++) {
@@ -49,7 +49,7 @@ class PeerWireTests {
     }
 
     @Test
-    void everyKindOfMessageHasALayoutAndANumberOfItsOwn() {
+    void everyMessageKindHasALayoutAndUniqueNumber() {
         Set<Class<?>> kinds = new HashSet<>();
         addKinds(PeerMessage.class, kinds);
         assertThat(PeerWire.KINDS).doesNotHaveDuplicates();
@@ -58,7 +58,7 @@ class PeerWireTests {
     }
 
     @Test
-    void theSameMessageHasTheSameBytesInWhateverOrderItsMapsAre() {
+    void encodingIsIndependentOfMapOrder() {
         Map<String, Long> sorted = new TreeMap<>(Map.of("a", 1L, "b", 2L, "c", 3L));
         Map<String, Long> reversed = new TreeMap<String, Long>(sorted).descendingMap();
         assertThat(encode(new Stale(SEAT, STAMP, new Standing(reversed, 7))))
@@ -76,21 +76,21 @@ class PeerWireTests {
     }
 
     @Test
-    void aReasonThatIsTooLongOrCannotBeWrittenIsSentAsFarAsItCanBe() throws MalformedMessageException {
+    void longOrInvalidReasonIsTruncatedOrSanitized() throws MalformedMessageException {
         String key = "\uD83D\uDD11";
         assertThat(reason("x".repeat(5_000)))
-                .hasSize(MessageWriter.LONGEST_REASON)
+                .hasSize(MessageWriter.MAX_REASON_LENGTH)
                 .endsWith("xxx...");
-        assertThat(reason("x".repeat(MessageWriter.LONGEST_REASON)))
-                .isEqualTo("x".repeat(MessageWriter.LONGEST_REASON));
+        assertThat(reason("x".repeat(MessageWriter.MAX_REASON_LENGTH)))
+                .isEqualTo("x".repeat(MessageWriter.MAX_REASON_LENGTH));
         assertThat(reason(key.repeat(3_000))).endsWith(key + "?...");
         assertThat(reason(key + " and half: \uD83D, \uDD11")).isEqualTo(key + " and half: ?, ?");
     }
 
     @Test
-    void theReasonThatNamesTheLargestGroupIsSentWhole() throws MalformedMessageException {
+    void reasonNamingLargestGroupIsNotTruncated() throws MalformedMessageException {
         Set<String> voters = new HashSet<>();
-        for (int i = 0; i < PeerGroup.MOST_VOTERS; i++) {
+        for (int i = 0; i < PeerGroup.MAX_VOTERS; i++) {
             voters.add("%03d".formatted(i) + "x".repeat(125));
         }
         PeerGroup group = new PeerGroup(List.copyOf(voters), LEASE, LEASE, true);
@@ -99,54 +99,54 @@ class PeerWireTests {
     }
 
     @Test
-    void whatNoReaderWouldTakeIsNotWritten() {
-        Ticket own = new Ticket(4, BOX_A);
-        refuses(ask(STAMP, new Ticket(4, new ProcessId("box-c", 1)), 6, LEASE), "ticket of box-c/1");
-        refuses(ask(new Moment(-1, 0), own, 6, LEASE), "but is -1");
-        refuses(ask(STAMP, own, -1, LEASE), "The base -1");
-        refuses(ask(STAMP, own, MessageWriter.MOST_BASE + 1, LEASE), "is out of range for a token");
-        refuses(ask(STAMP, own, 6, Duration.ofNanos(-1)), "PT-0.000000001S");
-        refuses(ask(STAMP, own, 6, MessageWriter.LONGEST_DURATION.plusNanos(1)), "A duration to be sent");
-        refuses(ask(STAMP, own, 6, Duration.ofSeconds(Long.MAX_VALUE)), "A duration to be sent");
-        refuses(new Free(SEAT, STAMP, "half \uD83D"), "unpaired surrogate");
-        refuses(new Free(SEAT, STAMP, "x".repeat(129)), "but has 129");
+    void valuesThatReadersWouldRejectAreNotWritten() {
+        Ticket ownTicket = new Ticket(4, BOX_A);
+        assertNotEncodable(ask(STAMP, new Ticket(4, new ProcessId("box-c", 1)), 6, LEASE), "ticket of box-c/1");
+        assertNotEncodable(ask(new Moment(-1, 0), ownTicket, 6, LEASE), "but is -1");
+        assertNotEncodable(ask(STAMP, ownTicket, -1, LEASE), "The base -1");
+        assertNotEncodable(ask(STAMP, ownTicket, MessageWriter.MAX_BASE + 1, LEASE), "is out of range for a token");
+        assertNotEncodable(ask(STAMP, ownTicket, 6, Duration.ofNanos(-1)), "PT-0.000000001S");
+        assertNotEncodable(ask(STAMP, ownTicket, 6, MessageWriter.MAX_DURATION.plusNanos(1)), "A duration to be sent");
+        assertNotEncodable(ask(STAMP, ownTicket, 6, Duration.ofSeconds(Long.MAX_VALUE)), "A duration to be sent");
+        assertNotEncodable(new Free(SEAT, STAMP, "half \uD83D"), "unpaired surrogate");
+        assertNotEncodable(new Free(SEAT, STAMP, "x".repeat(129)), "but has 129");
         Map<String, Long> sixteen = new TreeMap<>();
-        for (int i = 0; i <= PeerGroup.MOST_VOTERS; i++) {
+        for (int i = 0; i <= PeerGroup.MAX_VOTERS; i++) {
             sixteen.put("voter-" + i, 1L);
         }
-        refuses(new Stale(SEAT, STAMP, new Standing(sixteen, 0)), "but is 16");
+        assertNotEncodable(new Stale(SEAT, STAMP, new Standing(sixteen, 0)), "but is 16");
     }
 
     @Test
-    void nothingIsWrittenThatIsTooLongForAMessage() {
-        WireWriter to = new WireWriter();
+    void writerRejectsOversizedMessage() {
+        WireWriter writer = new WireWriter();
         for (int i = 0; i < Body.LONGEST - 6; i++) {
-            to.octet(i);
+            writer.octet(i);
         }
-        to.text("12345", 5);
-        assertThat(to.body().length()).isEqualTo(Body.LONGEST);
-        assertThatIllegalArgumentException().isThrownBy(() -> to.octet(0)).withMessageContaining("65536");
+        writer.text("12345", 5);
+        assertThat(writer.body().length()).isEqualTo(Body.LONGEST);
+        assertThatIllegalArgumentException().isThrownBy(() -> writer.octet(0)).withMessageContaining("65536");
     }
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 8, 9, 20})
-    void whatIsCutOffIsRefused(int length) {
-        Envelope whole = WireSamples.named("ask, first");
-        byte[] bytes = PeerWire.encode(whole).bytes();
+    void truncatedMessageIsRejected(int length) {
+        Envelope envelope = WireSamples.named("ask, first");
+        byte[] bytes = PeerWire.encode(envelope).bytes();
         assertThat(malformed(Arrays.copyOf(bytes, length)))
-                .contains(whole.from().toString())
+                .contains(envelope.from().toString())
                 .contains("byte " + length)
                 .contains("ends too early");
     }
 
     @Test
-    void whatIsMoreThanAMessageIsRefused() {
+    void trailingBytesAreRejected() {
         byte[] bytes = PeerWire.encode(WireSamples.named("ask, first")).bytes();
         assertThat(malformed(Arrays.copyOf(bytes, bytes.length + 1))).contains("1 bytes are left over");
     }
 
     @Test
-    void theExceptionCostsNoStackTrace() {
+    void malformedMessageExceptionHasNoStackTrace() {
         assertThat(new MalformedMessageException("x").getStackTrace()).isEmpty();
     }
 
@@ -181,8 +181,8 @@ class PeerWireTests {
         }
     }
 
-    private static void refuses(PeerMessage message, String inWords) {
-        assertThatIllegalArgumentException().isThrownBy(() -> encode(message)).withMessageContaining(inWords);
+    private static void assertNotEncodable(PeerMessage message, String expectedMessage) {
+        assertThatIllegalArgumentException().isThrownBy(() -> encode(message)).withMessageContaining(expectedMessage);
     }
 
     private static Body encode(PeerMessage message) {

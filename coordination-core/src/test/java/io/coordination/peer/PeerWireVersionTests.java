@@ -25,22 +25,22 @@ class PeerWireVersionTests {
     }
 
     @Test
-    void theyGoToTheDestinationOfVersion1() {
+    void destinationMatchesVersion1() {
         assertThat(PeerLeaseStoreBuilder.LEASES.name()).isEqualTo("leases");
     }
 
     @Test
     void version1IsRead() throws MalformedMessageException {
-        for (Map.Entry<String, Body> kept : VERSION_1.entrySet()) {
-            Envelope sample = WireSamples.named(kept.getKey());
-            assertThat(PeerWire.decode(sample.from(), sample.to(), kept.getValue()))
-                    .as(kept.getKey())
+        for (Map.Entry<String, Body> recorded : VERSION_1.entrySet()) {
+            Envelope sample = WireSamples.named(recorded.getKey());
+            assertThat(PeerWire.decode(sample.from(), sample.to(), recorded.getValue()))
+                    .as(recorded.getKey())
                     .isEqualTo(sample);
         }
     }
 
     @Test
-    void everyKindIsKept() {
+    void everyKindHasARecordedSample() {
         assertThat(VERSION_1.values().stream().map(body -> (int) body.bytes()[0]))
                 .containsAll(
                         IntStream.rangeClosed(1, PeerWire.KINDS.size()).boxed().toList());

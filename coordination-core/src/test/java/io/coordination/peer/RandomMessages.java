@@ -63,20 +63,20 @@ final class RandomMessages {
     }
 
     private Ask ask() {
-        Ticket ticket = new Ticket(any(), from);
-        return new Ask(resource(), moment(), ticket, base(), duration(), coin(), coin());
+        Ticket ticket = new Ticket(anyLong(), from);
+        return new Ask(resource(), moment(), ticket, base(), duration(), randomBoolean(), randomBoolean());
     }
 
     private Free free() {
-        return new Free(resource(), moment(), coin() ? process().nodeId() : null);
+        return new Free(resource(), moment(), randomBoolean() ? process().nodeId() : null);
     }
 
     private Grant grant() {
-        return new Grant(resource(), moment(), standing(), base(), coin());
+        return new Grant(resource(), moment(), standing(), base(), randomBoolean());
     }
 
     private Queued queued() {
-        return new Queued(resource(), moment(), standing(), duration(), processOrNobody(), coin());
+        return new Queued(resource(), moment(), standing(), duration(), processOrNull(), randomBoolean());
     }
 
     private Stale stale() {
@@ -92,28 +92,28 @@ final class RandomMessages {
     }
 
     private State state() {
-        int parts = 1 + (int) natural(State.MOST_PARTS - 1);
+        int parts = 1 + (int) natural(State.MAX_PARTS - 1);
         List<KnownLease> leases = new ArrayList<>();
-        for (int left = random.nextInt(12); left > 0; left--) {
+        for (int remaining = random.nextInt(12); remaining > 0; remaining--) {
             leases.add(lease());
         }
         return new State(
                 natural(Long.MAX_VALUE),
                 standing(),
-                coin(),
-                coin() ? incarnations() : null,
+                randomBoolean(),
+                randomBoolean() ? incarnations() : null,
                 (int) natural(parts - 1),
                 parts,
                 leases);
     }
 
     private Refused refused() {
-        return new Refused(text(0, coin() ? 80 : MessageWriter.LONGEST_REASON));
+        return new Refused(text(0, randomBoolean() ? 80 : MessageWriter.MAX_REASON_LENGTH));
     }
 
     private KnownLease lease() {
-        ProcessId owner = processOrNobody();
-        Ticket ticket = owner != null && coin() ? new Ticket(any(), owner) : ticket();
+        ProcessId owner = processOrNull();
+        Ticket ticket = owner != null && randomBoolean() ? new Ticket(anyLong(), owner) : ticket();
         return new KnownLease(resource(), owner, moment(), ticket, duration());
     }
 
@@ -122,8 +122,8 @@ final class RandomMessages {
         return Resource.of(text(1, name), text(0, Resource.LONGEST - name));
     }
 
-    private @Nullable ProcessId processOrNobody() {
-        return coin() ? process() : null;
+    private @Nullable ProcessId processOrNull() {
+        return randomBoolean() ? process() : null;
     }
 
     private ProcessId process() {
@@ -133,11 +133,11 @@ final class RandomMessages {
     }
 
     private Ticket ticket() {
-        return new Ticket(any(), process());
+        return new Ticket(anyLong(), process());
     }
 
     private Moment moment() {
-        return new Moment(natural(Long.MAX_VALUE), any());
+        return new Moment(natural(Long.MAX_VALUE), anyLong());
     }
 
     private Standing standing() {
@@ -146,41 +146,41 @@ final class RandomMessages {
 
     private Map<String, Long> incarnations() {
         Map<String, Long> incarnations = new HashMap<>();
-        for (int left = (int) natural(PeerGroup.MOST_VOTERS); left > 0; left--) {
+        for (int remaining = (int) natural(PeerGroup.MAX_VOTERS); remaining > 0; remaining--) {
             incarnations.put(process().nodeId(), natural(Long.MAX_VALUE));
         }
         return incarnations;
     }
 
     private long base() {
-        return natural(MessageWriter.MOST_BASE);
+        return natural(MessageWriter.MAX_BASE);
     }
 
     private Duration duration() {
-        return Duration.ofNanos(natural(MessageWriter.LONGEST_DURATION.toNanos()));
+        return Duration.ofNanos(natural(MessageWriter.MAX_DURATION.toNanos()));
     }
 
     /** Returns a non-negative number of any bit length, biased toward zero and the maximum. */
-    private long natural(long most) {
+    private long natural(long max) {
         int kind = random.nextInt(8);
         if (kind == 0) {
             return 0;
         }
-        return kind == 1 ? most : Math.min(most, random.nextLong() >>> 1 + random.nextInt(63));
+        return kind == 1 ? max : Math.min(max, random.nextLong() >>> 1 + random.nextInt(63));
     }
 
-    private long any() {
-        return coin() ? natural(Long.MAX_VALUE) : -1 - natural(Long.MAX_VALUE);
+    private long anyLong() {
+        return randomBoolean() ? natural(Long.MAX_VALUE) : -1 - natural(Long.MAX_VALUE);
     }
 
-    private boolean coin() {
+    private boolean randomBoolean() {
         return random.nextBoolean();
     }
 
     /** Returns a random string, which starts with a visible character unless it may be empty. */
-    private String text(int least, int most) {
-        int length = least + (int) natural(most - least);
-        StringBuilder text = new StringBuilder(least == 0 ? "" : "x");
+    private String text(int min, int max) {
+        int length = min + (int) natural(max - min);
+        StringBuilder text = new StringBuilder(min == 0 ? "" : "x");
         while (text.length() < length) {
             int character = CHARACTERS[random.nextInt(CHARACTERS.length)];
             text.appendCodePoint(text.length() + Character.charCount(character) > length ? 'y' : character);

@@ -101,8 +101,8 @@ final class WireSamples {
                         Resource.of("x", "\uD83D\uDD11"),
                         new Moment(Long.MAX_VALUE, Long.MAX_VALUE),
                         new Ticket(Long.MIN_VALUE, BOX_A),
-                        MessageWriter.MOST_BASE,
-                        MessageWriter.LONGEST_DURATION,
+                        MessageWriter.MAX_BASE,
+                        MessageWriter.MAX_DURATION,
                         true,
                         true));
         edge(

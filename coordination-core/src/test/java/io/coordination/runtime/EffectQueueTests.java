@@ -16,24 +16,24 @@ class EffectQueueTests {
     private final EffectQueue queue = new EffectQueue();
 
     @Test
-    void effectsOfSeveralThreadsRunOneAtATimeAndInTheOrderOfEach() throws Exception {
+    void effectsRunSequentiallyInPerThreadOrder() throws Exception {
         AtomicBoolean busy = new AtomicBoolean();
         AtomicBoolean overlapped = new AtomicBoolean();
         // Deliberately not volatile: the queue guarantees that each effect sees the writes of the previous one
-        int[] lastOf = new int[THREADS];
+        int[] lastNumberByThread = new int[THREADS];
         boolean[] outOfOrder = {false};
-        CountDownLatch go = new CountDownLatch(1);
+        CountDownLatch start = new CountDownLatch(1);
         List<Thread> threads = new ArrayList<>();
         for (int t = 0; t < THREADS; t++) {
             int thread = t;
             threads.add(new Thread(() -> {
-                awaitUninterruptibly(go);
+                awaitUninterruptibly(start);
                 for (int i = 1; i <= EFFECTS; i++) {
                     int number = i;
                     queue.add(() -> {
                         overlapped.compareAndSet(false, !busy.compareAndSet(false, true));
-                        outOfOrder[0] |= lastOf[thread] != number - 1;
-                        lastOf[thread] = number;
+                        outOfOrder[0] |= lastNumberByThread[thread] != number - 1;
+                        lastNumberByThread[thread] = number;
                         busy.set(false);
                     });
                     queue.run();
@@ -41,18 +41,18 @@ class EffectQueueTests {
             }));
         }
         threads.forEach(Thread::start);
-        go.countDown();
+        start.countDown();
         for (Thread thread : threads) {
             thread.join();
         }
 
         assertThat(overlapped).isFalse();
         assertThat(outOfOrder[0]).isFalse();
-        assertThat(lastOf).containsOnly(EFFECTS);
+        assertThat(lastNumberByThread).containsOnly(EFFECTS);
     }
 
     @Test
-    void whatAnEffectAddsRunsAfterIt() {
+    void nestedEffectRunsAfterCurrentEffect() {
         List<String> order = new ArrayList<>();
         queue.add(() -> {
             queue.add(() -> order.add("inner"));
@@ -65,7 +65,7 @@ class EffectQueueTests {
     }
 
     @Test
-    void oneThatFailsKeepsNoneFromRunning() {
+    void failingEffectDoesNotStopLaterEffects() {
         List<String> order = new ArrayList<>();
         queue.add(() -> {
             throw new IllegalStateException("on purpose");

@@ -12,42 +12,42 @@ import org.junit.jupiter.api.Test;
 class RelayTests {
 
     /** Workers that were requested but have not started yet. */
-    private final Queue<Runnable> called = new ArrayDeque<>();
+    private final Queue<Runnable> pendingWorkers = new ArrayDeque<>();
 
     private final List<Integer> done = new ArrayList<>();
 
     @Test
-    void oneThreadIsCalledAtATimeHoweverManyTasksThereAre() {
-        Relay relay = new Relay(called::add);
+    void onlyOneWorkerIsRequestedAtATime() {
+        Relay relay = new Relay(pendingWorkers::add);
         for (int i = 0; i < 2_000; i++) {
             int task = i;
             relay.execute(() -> done.add(task));
         }
         for (int i = 0; i < 2_000; i++) {
-            assertThat(called).hasSize(1);
-            called.remove().run();
+            assertThat(pendingWorkers).hasSize(1);
+            pendingWorkers.remove().run();
         }
-        assertThat(called).isEmpty();
+        assertThat(pendingWorkers).isEmpty();
         assertThat(done).hasSize(2_000).isSorted();
     }
 
     @Test
-    void theNextThreadIsCalledBeforeATaskBegins() {
-        Relay relay = new Relay(called::add);
+    void nextWorkerIsRequestedBeforeTaskStarts() {
+        Relay relay = new Relay(pendingWorkers::add);
         relay.execute(() -> {
             // Simulate the next worker running while this task blocks
-            assertThat(called).hasSize(1);
-            called.remove().run();
+            assertThat(pendingWorkers).hasSize(1);
+            pendingWorkers.remove().run();
             done.add(1);
         });
         relay.execute(() -> done.add(2));
-        called.remove().run();
+        pendingWorkers.remove().run();
 
         assertThat(done).containsExactly(2, 1);
     }
 
     @Test
-    void withoutAThreadATaskRunsWhereItIs() {
+    void taskRunsOnCallingThreadIfExecutorRejects() {
         Relay relay = new Relay(task -> {
             throw new RejectedExecutionException("closed");
         });

@@ -12,12 +12,12 @@ class RunningBodyTests {
     private final RunningBody inner = new RunningBody(thread, outer);
 
     @AfterEach
-    void nothingStaysBehind() {
+    void clearInterrupt() {
         Thread.interrupted();
     }
 
     @Test
-    void anInterruptOfOuterWorkThatInnerWorkTookForItsOwnComesBackWhenItLeaves() {
+    void outerInterruptIsRestoredWhenInnerWorkEnds() {
         outer.interrupt();
         assertThat(Thread.interrupted()).as("consumed by the inner work").isTrue();
         inner.leave();
@@ -25,14 +25,14 @@ class RunningBodyTests {
     }
 
     @Test
-    void anInterruptOfInnerWorkEndsWithIt() {
+    void innerInterruptIsClearedWhenInnerWorkEnds() {
         inner.interrupt();
         inner.leave();
         assertThat(Thread.currentThread().isInterrupted()).isFalse();
     }
 
     @Test
-    void workThatHasLeftIsNotInterrupted() {
+    void finishedWorkIsNotInterrupted() {
         inner.leave();
         inner.interrupt();
         assertThat(Thread.currentThread().isInterrupted()).isFalse();

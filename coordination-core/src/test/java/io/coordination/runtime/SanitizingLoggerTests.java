@@ -42,7 +42,7 @@ class SanitizingLoggerTests {
     }
 
     @Test
-    void argumentsCannotBeginALine() {
+    void argumentsCannotForgeLogLines() {
         log.warn("{} and {}", "a\r\nb", List.of("c\u2028d\u001b"));
         log.atInfo().log("{}", "e\nf");
         log.debug("{}", "not logged");
@@ -51,7 +51,7 @@ class SanitizingLoggerTests {
     }
 
     @Test
-    void causesAndSuppressedExceptionsCannotBeginALine() {
+    void causesAndSuppressedExceptionsCannotForgeLogLines() {
         Exception cause = new IllegalArgumentException("a\nforged");
         Exception failure = new IllegalStateException("safe", cause);
         failure.addSuppressed(new ArithmeticException("b\nforged"));
@@ -72,7 +72,7 @@ class SanitizingLoggerTests {
     }
 
     @Test
-    void aVeryLongChainOfCausesIsCut() {
+    void longCauseChainIsTruncated() {
         Exception failure = new IllegalStateException("a\nforged");
         for (int i = 0; i < 500; i++) {
             failure = new IllegalStateException("safe", failure);
@@ -85,7 +85,7 @@ class SanitizingLoggerTests {
     }
 
     @Test
-    void aSafeLineKeepsItsArgumentsExceptionAndCaller() {
+    void safeLineKeepsItsArgumentsExceptionAndCaller() {
         Exception failure = new IllegalStateException("safe");
 
         log.warn("{} of {}", 1, null, failure);

@@ -33,7 +33,7 @@ class HistoryTests {
     }
 
     @Test
-    void aReaderBesideTheWriterSeesNoGap() {
+    void concurrentReaderSeesNoGaps() {
         History<String> history = new History<>(7);
         history.add(entry(1));
         CompletableFuture<Void> writer = CompletableFuture.runAsync(

@@ -34,7 +34,7 @@ class AlarmTests {
             });
 
     @Test
-    void onlyAnEarlierTimeIsScheduledAndTheLaterOneCancelled() {
+    void earlierTimeReplacesScheduledTime() {
         alarm.ringNoLaterThan(100);
         alarm.ringNoLaterThan(100);
         alarm.ringNoLaterThan(200);
@@ -47,7 +47,7 @@ class AlarmTests {
     }
 
     @Test
-    void whenItRingsItAsksForTheNextTime() {
+    void firingSchedulesTheNextTime() {
         alarm.ringNoLaterThan(100);
         next = 300;
         tasks.get(0).run();
@@ -63,7 +63,7 @@ class AlarmTests {
     }
 
     @Test
-    void onceClosedNothingIsScheduled() {
+    void nothingIsScheduledAfterClose() {
         alarm.ringNoLaterThan(100);
         alarm.close();
         assertThat(cancelled).containsExactly(100L);
@@ -74,7 +74,7 @@ class AlarmTests {
     }
 
     @Test
-    void anAlarmThatWasNeverSetMayBeClosed() {
+    void unsetAlarmCanBeClosed() {
         alarm.close();
         assertThat(cancelled).isEmpty();
     }

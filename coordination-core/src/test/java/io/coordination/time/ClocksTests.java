@@ -9,7 +9,7 @@ class ClocksTests {
     private final HybridClock clock = new HybridClock();
 
     @Test
-    void theClockFollowsTheWallClockAndNeverRepeatsOrFalls() {
+    void clockFollowsWallClockAndStrictlyIncreases() {
         assertThat(clock.next(100)).isEqualTo(100);
         assertThat(clock.next(100)).isEqualTo(101);
         assertThat(clock.next(50)).isEqualTo(102);
@@ -18,7 +18,7 @@ class ClocksTests {
     }
 
     @Test
-    void whatAnotherClockHasUsedIsExceeded() {
+    void clockExceedsObservedValues() {
         clock.observe(500);
         assertThat(clock.next(100)).isEqualTo(501);
         clock.observe(200);
@@ -26,7 +26,7 @@ class ClocksTests {
     }
 
     @Test
-    void timePassesByWhicheverClockSaysMore() {
+    void elapsedTimeIsTheMaximumOfBothClocks() {
         Moment earlier = new Moment(1_000_000, 50_000);
         assertThat(new Moment(1_002_000, 50_001).nanosSince(earlier)).isEqualTo(2_000);
         assertThat(new Moment(1_000_500, 50_003).nanosSince(earlier))

@@ -25,18 +25,18 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TlsSessionTests {
     private final ProcessKey clientKey = new ProcessKey();
     private final ProcessKey serverKey = new ProcessKey();
-    private final ByteArrayOutputStream atClient = new ByteArrayOutputStream();
-    private final ByteArrayOutputStream atServer = new ByteArrayOutputStream();
+    private final ByteArrayOutputStream receivedByClient = new ByteArrayOutputStream();
+    private final ByteArrayOutputStream receivedByServer = new ByteArrayOutputStream();
     private TlsSession client = clientKey.towards(serverKey.fingerprint(), null).open(Side.CLIENT);
     private TlsSession server = serverKey.towards(clientKey.fingerprint(), null).open(Side.SERVER);
-    private int pieceBytes = Integer.MAX_VALUE;
+    private int chunkSize = Integer.MAX_VALUE;
 
     TlsSessionTests() throws GeneralSecurityException, SSLException {}
 
     @ParameterizedTest
     @ValueSource(ints = {1, 7, 5_000, Integer.MAX_VALUE})
-    void bytesArriveHoweverTheRecordsAreCut(int piece) throws SSLException {
-        pieceBytes = piece;
+    void bytesArriveRegardlessOfRecordFragmentation(int piece) throws SSLException {
+        chunkSize = piece;
         byte[] large = new byte[piece == 1 ? 2_000 : 70_000];
         new SplittableRandom(piece).nextBytes(large);
 
@@ -44,27 +44,27 @@ class TlsSessionTests {
         server.write(text("before the handshake"));
         exchange();
 
-        assertThat(atServer.toByteArray()).isEqualTo(large);
-        assertThat(atClient).hasToString("before the handshake");
+        assertThat(receivedByServer.toByteArray()).isEqualTo(large);
+        assertThat(receivedByClient).hasToString("before the handshake");
     }
 
     @ParameterizedTest
     @EnumSource
-    void anotherKeyThanThePinnedOneGetsNoByteInOrOut(Side stranger) throws Exception {
-        if (stranger == Side.CLIENT) {
-            client = new ProcessKey().towards(serverKey.fingerprint(), null).open(stranger);
+    void unpinnedKeyCannotSendOrReceive(Side impostor) throws Exception {
+        if (impostor == Side.CLIENT) {
+            client = new ProcessKey().towards(serverKey.fingerprint(), null).open(impostor);
         } else {
-            server = new ProcessKey().towards(clientKey.fingerprint(), null).open(stranger);
+            server = new ProcessKey().towards(clientKey.fingerprint(), null).open(impostor);
         }
         client.write(text("of the client"));
         server.write(text("of the server"));
 
         assertThatExceptionOfType(SSLException.class).isThrownBy(this::exchange).withMessageContaining("registered");
-        assertThat(atClient.size() + atServer.size()).isZero();
+        assertThat(receivedByClient.size() + receivedByServer.size()).isZero();
     }
 
     @Test
-    void aClientWithoutCertificateOrWithAnOlderProtocolIsRefused() throws Exception {
+    void clientWithoutCertificateOrTls13IsRejected() throws Exception {
         SSLContext anonymous = SSLContext.getInstance("TLS");
         anonymous.init(new KeyManager[0], new TrustManager[] {new PinnedKey(serverKey.fingerprint())}, null);
         for (String protocol : new String[] {"TLSv1.3", "TLSv1.2"}) {
@@ -81,35 +81,35 @@ class TlsSessionTests {
     }
 
     @Test
-    void bothEndsUpdateTheirKeysWhileBytesAreUnderWay() throws SSLException {
+    void keysAreUpdatedWhileBytesAreInFlight() throws SSLException {
         exchange();
         server.write(text("old "));
-        ByteBuffer underWay = copy(server.drain());
+        ByteBuffer inFlight = copy(server.drain());
 
         client.updateKeys();
-        pass(client, server, atServer);
-        ByteBuffer answer = copy(server.drain());
-        assertThat(answer.remaining()).as("the server's own update").isPositive();
-        atClient.writeBytes(copy(client.read(underWay)).array());
-        assertThat(client.read(answer).remaining()).isZero();
+        pass(client, server, receivedByServer);
+        ByteBuffer response = copy(server.drain());
+        assertThat(response.remaining()).as("the server's own update").isPositive();
+        receivedByClient.writeBytes(copy(client.read(inFlight)).array());
+        assertThat(client.read(response).remaining()).isZero();
         server.write(text("new"));
         client.write(text("new"));
         exchange();
 
-        assertThat(atClient).hasToString("old new");
-        assertThat(atServer).hasToString("new");
+        assertThat(receivedByClient).hasToString("old new");
+        assertThat(receivedByServer).hasToString("new");
     }
 
     @Test
-    void theKeyExchangeUsesACurveThatFipsAllows() throws SSLException {
-        pass(client, server, atServer);
+    void keyExchangeUsesFipsApprovedCurve() throws SSLException {
+        pass(client, server, receivedByServer);
 
         // The key share in the ServerHello: type 51, its length, and group 23, which is P-256
         assertThat(copy(server.drain()).array()).containsSequence(0, 51, 0, 69, 0, 23);
     }
 
     @Test
-    void aCertificateIsValidAndSignedByItsKey() throws GeneralSecurityException {
+    void certificateIsValidAndSelfSigned() throws GeneralSecurityException {
         KeyPair pair = KeyPairGenerator.getInstance("EC").generateKeyPair();
 
         X509Certificate certificate = SelfSignedCertificate.of(pair);
@@ -121,15 +121,15 @@ class TlsSessionTests {
 
     private void exchange() throws SSLException {
         for (int round = 0; round < 4; round++) {
-            pass(client, server, atServer);
-            pass(server, client, atClient);
+            pass(client, server, receivedByServer);
+            pass(server, client, receivedByClient);
         }
     }
 
     private void pass(TlsSession from, TlsSession to, ByteArrayOutputStream arrived) throws SSLException {
         ByteBuffer records = from.drain();
         while (records.hasRemaining()) {
-            byte[] piece = new byte[Math.min(pieceBytes, records.remaining())];
+            byte[] piece = new byte[Math.min(chunkSize, records.remaining())];
             records.get(piece);
             arrived.writeBytes(copy(to.read(ByteBuffer.wrap(piece))).array());
         }

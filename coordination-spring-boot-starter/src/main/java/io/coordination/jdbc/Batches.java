@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Batches<T, R extends @Nullable Object> {
 
-    private record Request<T, R extends @Nullable Object>(T item, CompletableFuture<R> answer) {}
+    private record Request<T, R extends @Nullable Object>(T item, CompletableFuture<R> result) {}
 
     private final Executor workers;
     private final int maximumSize;
@@ -35,17 +35,17 @@ final class Batches<T, R extends @Nullable Object> {
     /** Waits uninterruptibly for the result, preserving the thread's interrupt status. */
     R send(T item) {
         Request<T, R> request = new Request<>(item, new CompletableFuture<>());
-        boolean starts;
+        boolean shouldStart;
         synchronized (waiting) {
             waiting.add(request);
-            starts = !isSending;
+            shouldStart = !isSending;
             isSending = true;
         }
-        if (starts) {
+        if (shouldStart) {
             start();
         }
         try {
-            return request.answer().join();
+            return request.result().join();
         } catch (CompletionException failed) {
             throw failed.getCause() instanceof RuntimeException failure ? failure : failed;
         }
@@ -54,7 +54,7 @@ final class Batches<T, R extends @Nullable Object> {
     private void start() {
         try {
             workers.execute(this::sendAll);
-        } catch (RuntimeException | Error noThread) {
+        } catch (RuntimeException | Error rejected) {
             sendAll();
         }
     }
@@ -78,12 +78,12 @@ final class Batches<T, R extends @Nullable Object> {
 
     private void sendBatch(List<Request<T, R>> batch) {
         try {
-            Function<T, R> answers =
+            Function<T, R> results =
                     call.apply(batch.stream().map(Request::item).toList());
-            batch.forEach(request -> request.answer().complete(answers.apply(request.item())));
+            batch.forEach(request -> request.result().complete(results.apply(request.item())));
         } catch (RuntimeException | Error failure) {
-            if (failure instanceof RuntimeException refused && SqlErrors.isOfTheStatement(refused)) {
-                split(batch, refused);
+            if (failure instanceof RuntimeException statementFailure && SqlErrors.isStatementError(statementFailure)) {
+                split(batch, statementFailure);
                 return;
             }
             // The database is unavailable. Fail the queued requests too, rather than making them wait for another
@@ -93,14 +93,14 @@ final class Batches<T, R extends @Nullable Object> {
                 all.addAll(waiting);
                 waiting.clear();
             }
-            all.forEach(request -> request.answer().completeExceptionally(failure));
+            all.forEach(request -> request.result().completeExceptionally(failure));
         }
     }
 
     /** Retries each half separately, so that one locked or rejected row does not fail the whole batch. */
     private void split(List<Request<T, R>> batch, RuntimeException failure) {
         if (batch.size() == 1) {
-            batch.get(0).answer().completeExceptionally(failure);
+            batch.get(0).result().completeExceptionally(failure);
         } else {
             sendBatch(batch.subList(0, batch.size() / 2));
             sendBatch(batch.subList(batch.size() / 2, batch.size()));

@@ -23,14 +23,14 @@ final class CallersTransaction {
 
     private final DataSource dataSource;
     private final JdbcTemplate jdbc;
-    private final OwnConnections own;
+    private final OwnConnections ownConnections;
     private final FeatureTables tables;
 
     CallersTransaction(DataSource dataSource, FeatureTables tables) {
         this.tables = tables;
-        this.dataSource = KnownDataSources.outsideOfTransactions(dataSource);
+        this.dataSource = KnownDataSources.unwrapTransactionAwareProxy(dataSource);
         this.jdbc = new JdbcTemplate(this.dataSource, true);
-        this.own = new OwnConnections(this.dataSource, NetworkTimeout.LONG, tables);
+        this.ownConnections = new OwnConnections(this.dataSource, NetworkTimeout.DEFAULT_TIMEOUT, tables);
     }
 
     DataSource dataSource() {
@@ -40,7 +40,7 @@ final class CallersTransaction {
     /** Runs statements in this transaction, with a temporary network timeout on its connection. */
     <T> T runInside(Function<JdbcTemplate, T> statements) {
         return Objects.requireNonNull(jdbc.execute((Connection connection) ->
-                NetworkTimeout.during(connection, () -> tables.explaining(connection, () -> statements.apply(jdbc)))));
+                NetworkTimeout.during(connection, () -> tables.withErrorExplanation(connection, () -> statements.apply(jdbc)))));
     }
 
     /** Runs statements in this transaction, or without a transaction if the thread has none. */
@@ -50,9 +50,9 @@ final class CallersTransaction {
 
     /** Runs statements in auto-commit mode. They are retried after transient failures such as deadlocks. */
     <T> T runOutside(Function<JdbcTemplate, T> statements) {
-        return own.run(alone -> {
-            Dialect.of(alone).limitLockWait(alone);
-            return statements.apply(alone);
+        return ownConnections.run(autoCommitJdbc -> {
+            Dialect.of(autoCommitJdbc).limitLockWait(autoCommitJdbc);
+            return statements.apply(autoCommitJdbc);
         });
     }
 
@@ -67,18 +67,18 @@ final class CallersTransaction {
         return TransactionSynchronizationManager.isActualTransactionActive()
                 && TransactionSynchronizationManager.isSynchronizationActive()
                 && !(TransactionSynchronizationManager.getResource(dataSource) instanceof ConnectionHolder connection
-                        && EndedTransactions.contain(connection));
+                        && EndedTransactions.hasEnded(connection));
     }
 
     /**
      * Notifies the callback after completion whether this transaction was committed. Without a transaction, the
      * callback runs immediately.
      */
-    void afterCompletion(Consumer<Boolean> stays) {
+    void afterCompletion(Consumer<Boolean> callback) {
         if (isActive()) {
-            Runnable unused = Outcome.tell(stays);
+            Runnable unused = Outcome.addListener(callback);
         } else {
-            stays.accept(true);
+            callback.accept(true);
         }
     }
 
@@ -103,7 +103,7 @@ final class CallersTransaction {
 
     /** Whether this is a JTA transaction, in which every connection is enlisted. */
     private boolean isEnlisted() {
-        return !isOfOneResource()
+        return !isSingleResourceTransaction()
                 && Boolean.FALSE.equals(jdbc.execute((Connection connection) -> {
                     // Some pools enlist a connection only when its first statement is created
                     connection.createStatement().close();
@@ -115,7 +115,7 @@ final class CallersTransaction {
      * A single-resource transaction manager binds its resource without a synchronization. JTA binds nothing, and
      * resources that are bound later have a synchronization.
      */
-    private static boolean isOfOneResource() {
+    private static boolean isSingleResourceTransaction() {
         int bound = 0;
         for (var resource : TransactionSynchronizationManager.getResourceMap().entrySet()) {
             if (resource.getKey() instanceof DataSource other && hasBegun(other)) {

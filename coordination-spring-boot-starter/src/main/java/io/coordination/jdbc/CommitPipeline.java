@@ -24,9 +24,9 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 final class CommitPipeline implements TransactionExecutionListener {
 
     private final JdbcTransactionManager manager;
-    private final ThreadLocal<Deque<Open>> open = ThreadLocal.withInitial(ArrayDeque::new);
+    private final ThreadLocal<Deque<OpenTransaction>> openTransactions = ThreadLocal.withInitial(ArrayDeque::new);
 
-    private static final class Open {
+    private static final class OpenTransaction {
         final TransactionExecution transaction;
 
         /** Null for a savepoint. */
@@ -35,7 +35,7 @@ final class CommitPipeline implements TransactionExecutionListener {
         @Nullable
         Runnable commit;
 
-        Open(TransactionExecution transaction, @Nullable Object connection) {
+        OpenTransaction(TransactionExecution transaction, @Nullable Object connection) {
             this.transaction = transaction;
             this.connection = connection;
         }
@@ -47,16 +47,16 @@ final class CommitPipeline implements TransactionExecutionListener {
 
     /** Returns null unless the manager is a plain {@link JdbcTransactionManager} for this data source. */
     static @Nullable CommitPipeline attachTo(@Nullable PlatformTransactionManager manager, DataSource dataSource) {
-        if (!(manager instanceof JdbcTransactionManager plain)
-                || plain.getClass() != JdbcTransactionManager.class
-                || plain.getDataSource() != dataSource) {
+        if (!(manager instanceof JdbcTransactionManager jdbcManager)
+                || jdbcManager.getClass() != JdbcTransactionManager.class
+                || jdbcManager.getDataSource() != dataSource) {
             return null;
         }
-        CommitPipeline pipeline = new CommitPipeline(plain);
+        CommitPipeline pipeline = new CommitPipeline(jdbcManager);
         // Copy the list, because transactions may be running
-        List<TransactionExecutionListener> listeners = new ArrayList<>(plain.getTransactionExecutionListeners());
+        List<TransactionExecutionListener> listeners = new ArrayList<>(jdbcManager.getTransactionExecutionListeners());
         listeners.add(pipeline);
-        plain.setTransactionExecutionListeners(listeners);
+        jdbcManager.setTransactionExecutionListeners(listeners);
         return pipeline;
     }
 
@@ -65,8 +65,8 @@ final class CommitPipeline implements TransactionExecutionListener {
      *
      * @param wrapper runs the statement and the commit, or throws
      */
-    boolean sendWithCommit(CallersTransaction transaction, Sql statement, Consumer<Runnable> around) {
-        Open current = open.get().peek();
+    boolean sendWithCommit(CallersTransaction transaction, Sql statement, Consumer<Runnable> wrapper) {
+        OpenTransaction current = openTransactions.get().peek();
         if (current == null
                 || current.commit != null
                 || current.connection != connection()
@@ -76,10 +76,10 @@ final class CommitPipeline implements TransactionExecutionListener {
         }
         // If the statement fails, the server skips the commit. Otherwise, the manager's subsequent commit sends
         // nothing.
-        current.commit = () -> around.accept(() ->
-                transaction.runInside(jdbc -> jdbc.execute(statement.text() + "; commit", (PreparedStatement both) -> {
-                    new ArgumentPreparedStatementSetter(statement.values()).setValues(both);
-                    return both.execute();
+        current.commit = () -> wrapper.accept(() ->
+                transaction.runInside(jdbc -> jdbc.execute(statement.text() + "; commit", (PreparedStatement pipelined) -> {
+                    new ArgumentPreparedStatementSetter(statement.values()).setValues(pipelined);
+                    return pipelined.execute();
                 })));
         return true;
     }
@@ -95,13 +95,13 @@ final class CommitPipeline implements TransactionExecutionListener {
     @Override
     public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
         if (failure == null) {
-            open.get().push(new Open(transaction, transaction.isNested() ? null : connection()));
+            openTransactions.get().push(new OpenTransaction(transaction, transaction.isNested() ? null : connection()));
         }
     }
 
     @Override
     public void beforeCommit(TransactionExecution transaction) {
-        Open current = open.get().peek();
+        OpenTransaction current = openTransactions.get().peek();
         if (current != null && current.transaction.equals(transaction) && current.commit != null) {
             current.commit.run();
         }
@@ -114,6 +114,6 @@ final class CommitPipeline implements TransactionExecutionListener {
 
     @Override
     public void afterRollback(TransactionExecution transaction, @Nullable Throwable failure) {
-        open.get().removeIf(each -> each.transaction.equals(transaction));
+        openTransactions.get().removeIf(each -> each.transaction.equals(transaction));
     }
 }

@@ -14,12 +14,12 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  */
 final class CommitTime implements TransactionSynchronization {
 
-    private static final int KEYS_IN_A_STATEMENT = 1_024;
+    private static final int MAX_KEYS_PER_STATEMENT = 1_024;
 
     private final DurableTables tables;
     private final CallersTransaction transaction;
     private final List<String> keys = new ArrayList<>();
-    private final Map<String, Runnable> byTopic = new HashMap<>();
+    private final Map<String, Runnable> callbacksByTopic = new HashMap<>();
 
     private CommitTime(DurableTables tables, CallersTransaction transaction) {
         this.tables = tables;
@@ -37,9 +37,9 @@ final class CommitTime implements TransactionSynchronization {
         return created;
     }
 
-    void add(String key, String topic, Runnable committed) {
+    void add(String key, String topic, Runnable onCommit) {
         keys.add(key);
-        byTopic.put(topic, committed);
+        callbacksByTopic.put(topic, onCommit);
     }
 
     @Override
@@ -54,8 +54,8 @@ final class CommitTime implements TransactionSynchronization {
 
     @Override
     public void beforeCommit(boolean readOnly) {
-        for (int from = 0; from < keys.size(); from += KEYS_IN_A_STATEMENT) {
-            List<String> part = keys.subList(from, Math.min(keys.size(), from + KEYS_IN_A_STATEMENT));
+        for (int from = 0; from < keys.size(); from += MAX_KEYS_PER_STATEMENT) {
+            List<String> part = keys.subList(from, Math.min(keys.size(), from + MAX_KEYS_PER_STATEMENT));
             int unused = transaction.runInside(jdbc -> {
                 Dialect dialect = Dialect.of(jdbc);
                 return dialect.updateInCallersTransaction(
@@ -83,7 +83,7 @@ final class CommitTime implements TransactionSynchronization {
             suspend();
         }
         if (status != STATUS_ROLLED_BACK) {
-            byTopic.values().forEach(Runnable::run);
+            callbacksByTopic.values().forEach(Runnable::run);
         }
     }
 }

@@ -29,9 +29,9 @@ final class ConnectionPool implements AutoCloseable {
     private static final int SIZE = 3;
 
     /** A connection that has been idle for longer than this is validated before use. */
-    private static final long TRUSTED_FOR = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long VALIDATION_INTERVAL = TimeUnit.MILLISECONDS.toNanos(500);
 
-    private static final int TEST_TIMEOUT_SECONDS = 2;
+    private static final int VALIDATION_TIMEOUT_SECONDS = 2;
 
     /** Connections are replaced at this age, so that changes to the credentials or the server address take effect. */
     private static final long MAXIMUM_AGE = TimeUnit.MINUTES.toNanos(10);
@@ -49,21 +49,21 @@ final class ConnectionPool implements AutoCloseable {
 
     private final SqlCall<Connection> opener;
     private final long idleTimeout;
-    private final Executor later;
-    private final Semaphore all = new Semaphore(SIZE, true);
-    private final Semaphore others = new Semaphore(SIZE - 1, true);
+    private final Executor cleanupExecutor;
+    private final Semaphore allPermits = new Semaphore(SIZE, true);
+    private final Semaphore nonRenewalPermits = new Semaphore(SIZE - 1, true);
 
     /** Most recently used first, so that surplus connections reach the idle timeout. */
     private final Deque<Entry> idle = new ConcurrentLinkedDeque<>();
 
-    private final AtomicBoolean isCleanupPlanned = new AtomicBoolean();
+    private final AtomicBoolean isCleanupScheduled = new AtomicBoolean();
     private volatile boolean isClosed;
 
     /** @param idleTimeout an unused connection is closed after one to two times this duration */
     ConnectionPool(SqlCall<Connection> opener, Duration idleTimeout) {
         this.opener = opener;
         this.idleTimeout = idleTimeout.toNanos();
-        this.later = CompletableFuture.delayedExecutor(
+        this.cleanupExecutor = CompletableFuture.delayedExecutor(
                 this.idleTimeout, TimeUnit.NANOSECONDS, Workers.onDemand("coordination-connections"));
     }
 
@@ -72,34 +72,34 @@ final class ConnectionPool implements AutoCloseable {
         if (purpose == Purpose.RENEWAL) {
             return useAny(timeout, work);
         }
-        acquire(others, timeout);
+        acquire(nonRenewalPermits, timeout);
         try {
             return useAny(timeout, work);
         } finally {
-            others.release();
+            nonRenewalPermits.release();
         }
     }
 
     private <T> T useAny(Duration timeout, Work<T> work) throws SQLException {
-        acquire(all, timeout);
+        acquire(allPermits, timeout);
         try {
             Entry entry = borrow();
             T result;
             try {
                 result = work.on(entry.connection());
             } catch (SQLException | RuntimeException | Error failure) {
-                if (failure instanceof Exception exception && SqlErrors.isOfTheStatement(exception)) {
-                    keep(entry);
+                if (failure instanceof Exception exception && SqlErrors.isStatementError(exception)) {
+                    returnToPool(entry);
                 } else {
                     // After a failover, a connection can be alive but point to a read-only server
                     close(entry);
                 }
                 throw failure;
             }
-            keep(entry);
+            returnToPool(entry);
             return result;
         } finally {
-            all.release();
+            allPermits.release();
         }
     }
 
@@ -122,7 +122,7 @@ final class ConnectionPool implements AutoCloseable {
             long now = System.nanoTime();
             if (now - entry.openedAt() > MAXIMUM_AGE) {
                 close(entry);
-            } else if (now - entry.usedAt() < TRUSTED_FOR || entry.connection().isValid(TEST_TIMEOUT_SECONDS)) {
+            } else if (now - entry.usedAt() < VALIDATION_INTERVAL || entry.connection().isValid(VALIDATION_TIMEOUT_SECONDS)) {
                 return entry;
             } else {
                 // The other idle connections are most likely broken too
@@ -133,21 +133,21 @@ final class ConnectionPool implements AutoCloseable {
         return new Entry(opener.run(), System.nanoTime(), System.nanoTime());
     }
 
-    private void keep(Entry entry) {
+    private void returnToPool(Entry entry) {
         idle.addFirst(new Entry(entry.connection(), entry.openedAt(), System.nanoTime()));
         if (isClosed) {
             close();
         } else {
-            planCleanup();
+            scheduleCleanup();
         }
     }
 
-    private void planCleanup() {
-        if (!isCleanupPlanned.get() && !idle.isEmpty() && isCleanupPlanned.compareAndSet(false, true)) {
-            later.execute(() -> {
-                isCleanupPlanned.set(false);
+    private void scheduleCleanup() {
+        if (!isCleanupScheduled.get() && !idle.isEmpty() && isCleanupScheduled.compareAndSet(false, true)) {
+            cleanupExecutor.execute(() -> {
+                isCleanupScheduled.set(false);
                 closeIdle(entry -> System.nanoTime() - entry.usedAt() >= idleTimeout);
-                planCleanup();
+                scheduleCleanup();
             });
         }
     }
@@ -159,9 +159,9 @@ final class ConnectionPool implements AutoCloseable {
         closeIdle(entry -> true);
     }
 
-    private void closeIdle(Predicate<Entry> which) {
+    private void closeIdle(Predicate<Entry> filter) {
         for (Entry entry : List.copyOf(idle)) {
-            if (which.test(entry) && idle.remove(entry)) {
+            if (filter.test(entry) && idle.remove(entry)) {
                 close(entry);
             }
         }

@@ -29,7 +29,7 @@ record ConnectionRecipe(
         @Nullable String schema,
         List<String> initSql) {
 
-    private static final int SET_UP_TIMEOUT_MILLIS = 10_000;
+    private static final int SETUP_TIMEOUT_MILLIS = 10_000;
 
     static SqlCall<Connection> opener(DataSource unpooled, @Nullable String user, @Nullable String password) {
         return () -> user == null ? unpooled.getConnection() : unpooled.getConnection(user, password);
@@ -38,12 +38,12 @@ record ConnectionRecipe(
     static SqlCall<Connection> opener(
             String url,
             @Nullable String driverClass,
-            Map<?, ?> given,
+            Map<?, ?> driverProperties,
             @Nullable String user,
             @Nullable String password) {
         Properties properties = new Properties();
         properties.putAll(NetworkTimeout.ofLogin(url));
-        given.forEach((name, value) -> properties.setProperty(name.toString(), value.toString()));
+        driverProperties.forEach((name, value) -> properties.setProperty(name.toString(), value.toString()));
         return () -> {
             Driver driver = driverClass == null
                     ? DriverManager.getDriver(url)
@@ -62,7 +62,7 @@ record ConnectionRecipe(
     Connection open(Function<Dialect, @Nullable String> setUp) throws SQLException {
         Connection connection = driver.run();
         try {
-            NetworkTimeout.set(connection, SET_UP_TIMEOUT_MILLIS);
+            NetworkTimeout.set(connection, SETUP_TIMEOUT_MILLIS);
             connection.setAutoCommit(true);
             if (catalog != null) {
                 connection.setCatalog(catalog);

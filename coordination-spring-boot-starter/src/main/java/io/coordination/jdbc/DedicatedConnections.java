@@ -45,12 +45,12 @@ public final class DedicatedConnections extends AbstractDataSource implements Au
     private final DataSource application;
     private final String table;
     private final Function<Dialect, @Nullable String> setUp;
-    private final Consumer<String> usesPool;
+    private final Consumer<String> onFallback;
     private final ConnectionPool pool = new ConnectionPool(this::open, IDLE_TIMEOUT);
-    private final ReentrantLock checking = new ReentrantLock();
+    private final ReentrantLock checkLock = new ReentrantLock();
     private final AtomicBoolean hasWarned = new AtomicBoolean();
     private volatile boolean isUsable;
-    private volatile long checkAt = System.nanoTime();
+    private volatile long nextCheckAt = System.nanoTime();
 
     /** Creates an instance without opening any connections. */
     public DedicatedConnections(DataSource application, LockTable table) {
@@ -67,11 +67,11 @@ public final class DedicatedConnections extends AbstractDataSource implements Au
             DataSource application,
             String table,
             Function<Dialect, @Nullable String> setUp,
-            Consumer<String> usesPool) {
-        this.application = KnownDataSources.outsideOfTransactions(application);
+            Consumer<String> onFallback) {
+        this.application = KnownDataSources.unwrapTransactionAwareProxy(application);
         this.table = table;
         this.setUp = setUp;
-        this.usesPool = usesPool;
+        this.onFallback = onFallback;
     }
 
     /** Creates connections for durable topics, which an exhausted pool only delays. */
@@ -128,7 +128,7 @@ public final class DedicatedConnections extends AbstractDataSource implements Au
         try {
             return Optional.of(pool.use(purpose, timeout, work));
         } catch (SQLException failure) {
-            if (!SqlErrors.isRefusedLogin(failure)) {
+            if (!SqlErrors.isLoginRefused(failure)) {
                 throw failure;
             }
             fallBack("the database refused an additional connection: " + failure.getMessage());
@@ -146,21 +146,21 @@ public final class DedicatedConnections extends AbstractDataSource implements Au
             return recipe.open(setUp);
         } catch (SQLException failure) {
             throw failure;
-        } catch (Exception | LinkageError unreadable) {
-            throw new SQLException("its settings cannot be used: " + unreadable, unreadable);
+        } catch (Exception | LinkageError failure) {
+            throw new SQLException("its settings cannot be used: " + failure, failure);
         }
     }
 
     /** Whether {@link #use} may be called. Blocks on the application's pool when a check is due. */
     boolean isUsable() throws SQLException {
-        if (!isUsable && System.nanoTime() - checkAt >= 0) {
-            checking.lock();
+        if (!isUsable && System.nanoTime() - nextCheckAt >= 0) {
+            checkLock.lock();
             try {
-                if (!isUsable && System.nanoTime() - checkAt >= 0) {
+                if (!isUsable && System.nanoTime() - nextCheckAt >= 0) {
                     check();
                 }
             } finally {
-                checking.unlock();
+                checkLock.unlock();
             }
         }
         return isUsable;
@@ -175,8 +175,8 @@ public final class DedicatedConnections extends AbstractDataSource implements Au
         try (Connection pooled = application.getConnection()) {
             expected = destination(pooled);
         }
-        try (Connection own = open()) {
-            isUsable = destination(own).equals(expected);
+        try (Connection dedicated = open()) {
+            isUsable = destination(dedicated).equals(expected);
         } catch (SQLException failure) {
             fallBack(String.valueOf(failure.getMessage()));
             return;
@@ -188,15 +188,15 @@ public final class DedicatedConnections extends AbstractDataSource implements Au
     }
 
     private void fallBack(String reason) {
-        checkAt = System.nanoTime() + RETRY_AFTER;
+        nextCheckAt = System.nanoTime() + RETRY_AFTER;
         isUsable = false;
         if (hasWarned.compareAndSet(false, true)) {
-            usesPool.accept(reason);
+            onFallback.accept(reason);
         }
     }
 
     private Destination destination(Connection connection) throws SQLException {
-        int usualTimeout = NetworkTimeout.set(connection, CHECK_TIMEOUT_MILLIS);
+        int previousTimeout = NetworkTimeout.set(connection, CHECK_TIMEOUT_MILLIS);
         try {
             // Strip the URL parameters, which may include our timeouts
             String url = String.valueOf(connection.getMetaData().getURL()).replaceFirst("\\?.*", "");
@@ -205,7 +205,7 @@ public final class DedicatedConnections extends AbstractDataSource implements Au
             if (!connection.isClosed() && !connection.getAutoCommit()) {
                 connection.rollback();
             }
-            NetworkTimeout.restore(connection, usualTimeout);
+            NetworkTimeout.restore(connection, previousTimeout);
         }
     }
 

@@ -31,12 +31,12 @@ final class DeleteWithCommit extends JdbcTransactionManager {
     private final transient CallersTransaction transaction;
     private final transient Sql delete;
 
-    DeleteWithCommit(DataSourceTransactionManager usual, CallersTransaction transaction, Sql delete) {
-        super(Objects.requireNonNull(usual.getDataSource()));
+    DeleteWithCommit(DataSourceTransactionManager original, CallersTransaction transaction, Sql delete) {
+        super(Objects.requireNonNull(original.getDataSource()));
         this.transaction = transaction;
         this.delete = delete;
-        setDefaultTimeout(usual.getDefaultTimeout());
-        setTransactionExecutionListeners(usual.getTransactionExecutionListeners());
+        setDefaultTimeout(original.getDefaultTimeout());
+        setTransactionExecutionListeners(original.getTransactionExecutionListeners());
     }
 
     /** Only plain JDBC managers can be replaced. Others, such as the JPA manager, may write during their commit. */
@@ -53,7 +53,7 @@ final class DeleteWithCommit extends JdbcTransactionManager {
         try {
             boolean unused = transaction.runInside(jdbc ->
                     Boolean.TRUE.equals(jdbc.execute(sql, (PreparedStatement statement) -> {
-                        PostgresDialect.planAnew(statement);
+                        PostgresDialect.forceReplanning(statement);
                         new ArgumentPreparedStatementSetter(delete.values()).setValues(statement);
                         return statement.execute();
                     })));

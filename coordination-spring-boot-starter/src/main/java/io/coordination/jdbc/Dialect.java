@@ -120,11 +120,11 @@ sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect, Other
     }
 
     /** Returns a condition that a column equals one of the given strings. */
-    default Sql in(String column, List<String> texts) {
+    default Sql in(String column, List<String> strings) {
         // Pad to a power of two to limit the number of distinct prepared statements
-        int parameters = Integer.highestOneBit(texts.size() * 2 - 1);
-        Object[] values = Arrays.copyOf(texts.toArray(), parameters);
-        Arrays.fill(values, texts.size(), parameters, texts.get(0));
+        int parameters = Integer.highestOneBit(strings.size() * 2 - 1);
+        Object[] values = Arrays.copyOf(strings.toArray(), parameters);
+        Arrays.fill(values, strings.size(), parameters, strings.get(0));
         return new Sql(column + " in (?" + ", ?".repeat(parameters - 1) + ")", values);
     }
 
@@ -193,12 +193,12 @@ sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect, Other
     }
 
     /** Returns SQL for the 1-based position of a column's value in a list of strings. */
-    default Sql placeIn(String column, List<String> texts) {
+    default Sql positionIn(String column, List<String> strings) {
         return new Sql("case " + column + " ")
                 .addEach(
-                        IntStream.range(0, texts.size()).boxed().toList(),
+                        IntStream.range(0, strings.size()).boxed().toList(),
                         " ",
-                        i -> new Sql("when ? then " + (i + 1), texts.get(i)))
+                        i -> new Sql("when ? then " + (i + 1), strings.get(i)))
                 .add(" end");
     }
 
@@ -209,10 +209,10 @@ sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect, Other
     }
 
     /** Returns SQL that runs a query for each of the given strings and combines the results. */
-    default Sql forEach(List<String> texts, UnaryOperator<Sql> query) {
+    default Sql forEach(List<String> strings, UnaryOperator<Sql> query) {
         return new Sql("")
                 .addEach(
-                        texts,
+                        strings,
                         " union all ",
                         text -> new Sql("(")
                                 .add(query.apply(new Sql("?", text)))
@@ -229,7 +229,7 @@ sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect, Other
     // ---- the caller's transaction
 
     /** Whether a transaction rejects all further statements after one has failed. */
-    default boolean failsAfterAnError() {
+    default boolean abortsTransactionOnError() {
         return false;
     }
 
@@ -242,7 +242,7 @@ sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect, Other
      * Returns the suffix that makes an insert skip duplicate keys, or an empty string if a transaction can continue
      * after the error.
      */
-    default String unlessPresent() {
+    default String ignoreDuplicateClause() {
         return "";
     }
 
@@ -253,14 +253,14 @@ sealed interface Dialect permits PostgresDialect, MySqlDialect, H2Dialect, Other
         }
         try {
             return jdbc.update(mark.insert("", "?"), mark.values().toArray()) == 1;
-        } catch (DuplicateKeyException alreadyThere) {
+        } catch (DuplicateKeyException duplicate) {
             // The row has a larger number, or another transaction has just inserted it
             if (mark.update(jdbc)) {
                 return true;
             }
             if (mark.stored(jdbc, "").isEmpty()) {
                 // The row was committed after this transaction's snapshot, so its number cannot be compared
-                throw alreadyThere;
+                throw duplicate;
             }
             return false;
         }

@@ -45,9 +45,9 @@ final class DurableTables {
     final String deadLetter;
     final String scope;
 
-    private final FeatureTables all;
-    private final OwnConnections own;
-    private final OwnConnections bulk;
+    private final FeatureTables featureTables;
+    private final OwnConnections shortConnections;
+    private final OwnConnections bulkConnections;
 
     /** @param connections the data source for short statements */
     DurableTables(OutboxTable outbox, String cluster, DataSource application, DataSource connections) {
@@ -57,14 +57,14 @@ final class DurableTables {
         key = outbox.name() + "_key";
         deadLetter = outbox.name() + "_dead_letter";
         scope = TableFormat.digest(List.of(outbox.application(), cluster)).substring(0, 32);
-        all = FeatureTables.of(outbox);
-        own = new OwnConnections(connections, TIMEOUT, all);
-        bulk = new OwnConnections(application, BULK_TIMEOUT, all);
+        featureTables = FeatureTables.of(outbox);
+        shortConnections = new OwnConnections(connections, TIMEOUT, featureTables);
+        bulkConnections = new OwnConnections(application, BULK_TIMEOUT, featureTables);
     }
 
-    String id(String... texts) {
+    String id(String... parts) {
         return TableFormat.digest(
-                        Stream.concat(Stream.of(scope), Stream.of(texts)).toList())
+                        Stream.concat(Stream.of(scope), Stream.of(parts)).toList())
                 .substring(0, 32);
     }
 
@@ -90,9 +90,9 @@ final class DurableTables {
      * Returns the reason why the tables are unusable and the remedy, or empty if they are usable. Throws if the
      * database is unavailable.
      */
-    Optional<String> problem() {
+    Optional<String> findProblem() {
         try {
-            return own.run(jdbc -> {
+            return shortConnections.run(jdbc -> {
                 Dialect.of(jdbc).requireLocks(jdbc);
                 Stream.of(log, cursor, delivery, key, deadLetter)
                         .forEach(table -> jdbc.execute("select 1 from " + table + " where 1 = 0 limit 1"));
@@ -102,7 +102,7 @@ final class DurableTables {
             return Optional.of(String.valueOf(unsupported.getMessage()));
         } catch (DataAccessException failure) {
             if (SqlErrors.isTableUnusable(failure)) {
-                return Optional.of(String.valueOf(all.refusal(failure, "").getMessage()));
+                return Optional.of(String.valueOf(featureTables.translateFailure(failure, "").getMessage()));
             }
             throw failure;
         }
@@ -114,17 +114,17 @@ final class DurableTables {
     }
 
     <T> T transaction(Purpose purpose, Commit commit, Function<Statements, T> body) {
-        return own.run(purpose, jdbc -> Statements.inTransaction(jdbc, dialect -> dialect.begin(commit), body));
+        return shortConnections.run(purpose, jdbc -> Statements.inTransaction(jdbc, dialect -> dialect.begin(commit), body));
     }
 
     /** Runs a transaction that may change millions of rows. */
     <T> T bulkTransaction(Function<Statements, T> body) {
-        return bulk.run(jdbc -> Statements.inTransaction(jdbc, Dialect::beginBulk, body));
+        return bulkConnections.run(jdbc -> Statements.inTransaction(jdbc, Dialect::beginBulk, body));
     }
 
     /** Runs statements that do not need a shared transaction. */
-    <T> T separately(Function<Statements, T> body) {
-        return own.run(jdbc -> Statements.separately(jdbc, Commit.MAY_BE_LOST, body));
+    <T> T withoutTransaction(Function<Statements, T> body) {
+        return shortConnections.run(jdbc -> Statements.separately(jdbc, Commit.MAY_BE_LOST, body));
     }
 
     /** Reads the position of a cursor, and locks its row. */
@@ -167,7 +167,7 @@ final class DurableTables {
                 for (Kind kind : List.of(Kind.HEAD, Kind.START)) {
                     statements.execute(new Sql(
                             "insert into " + cursor + " (" + CURSOR_COLUMNS + ") values (?, ?, ?, ?, '', '', 0, "
-                                    + statements.dialect.now() + ")" + statements.dialect.unlessPresent(),
+                                    + statements.dialect.now() + ")" + statements.dialect.ignoreDuplicateClause(),
                             kind == Kind.HEAD ? topicId(topic) : startId(topic),
                             scope,
                             kind.name(),

@@ -28,7 +28,7 @@ public final class EndedTransactions implements TransactionExecutionListener {
     public EndedTransactions() {}
 
     /** Whether the transaction of this connection has ended. */
-    static boolean contain(ConnectionHolder connection) {
+    static boolean hasEnded(ConnectionHolder connection) {
         return TransactionSynchronizationManager.hasResource(connection);
     }
 
@@ -41,7 +41,7 @@ public final class EndedTransactions implements TransactionExecutionListener {
     @Override
     public void beforeRollback(TransactionExecution transaction) {
         withConnection(transaction, connection -> {
-            if (!contain(connection)) {
+            if (!hasEnded(connection)) {
                 TransactionSynchronizationManager.bindResource(connection, true);
             }
         });

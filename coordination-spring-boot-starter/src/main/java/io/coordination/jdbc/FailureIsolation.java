@@ -21,13 +21,13 @@ import org.springframework.jdbc.CannotGetJdbcConnectionException;
  */
 final class FailureIsolation {
 
-    private static final int MAXIMUM_REMEMBERED = 10_000;
+    private static final int MAX_BLOCKED_RESOURCES = 10_000;
 
     private final Function<List<Resource>, Set<Resource>> findBlocked;
     private final Duration timeout;
     private final Set<Resource> blocked = ConcurrentHashMap.newKeySet();
 
-    private record Request<R, A>(R request, Resource resource, CompletableFuture<A> answer) {}
+    private record Request<R, A>(R request, Resource resource, CompletableFuture<A> result) {}
 
     /**
      * @param findBlocked returns the resources whose rows are locked, without waiting
@@ -55,10 +55,10 @@ final class FailureIsolation {
             if (failure != null) {
                 isolate(rest, statements, failure, System.nanoTime() + timeout.toNanos());
             }
-        } catch (DataAccessException ofTheDatabase) {
-            fail(all, ofTheDatabase);
+        } catch (DataAccessException databaseFailure) {
+            fail(all, databaseFailure);
         }
-        return all.stream().map(Request::answer).toList();
+        return all.stream().map(Request::result).toList();
     }
 
     private <R, A> void isolate(
@@ -80,9 +80,9 @@ final class FailureIsolation {
         for (List<Request<R, A>> part : rest.size() < failed.size()
                 ? List.of(rest)
                 : List.of(rest.subList(0, half), rest.subList(half, rest.size()))) {
-            DataAccessException again = attempt(part, statements);
-            if (again != null) {
-                isolate(part, statements, again, deadline);
+            DataAccessException partFailure = attempt(part, statements);
+            if (partFailure != null) {
+                isolate(part, statements, partFailure, deadline);
             }
         }
     }
@@ -91,11 +91,11 @@ final class FailureIsolation {
     private static <R, A> @Nullable DataAccessException attempt(
             List<Request<R, A>> part, Function<List<R>, List<A>> statements) {
         try {
-            List<A> answers = part.isEmpty()
+            List<A> results = part.isEmpty()
                     ? List.of()
                     : statements.apply(part.stream().map(Request::request).toList());
             for (int i = 0; i < part.size(); i++) {
-                part.get(i).answer().complete(answers.get(i));
+                part.get(i).result().complete(results.get(i));
             }
             return null;
         } catch (DataAccessException failure) {
@@ -114,7 +114,7 @@ final class FailureIsolation {
         List<Request<R, A>> rest = new ArrayList<>();
         for (Request<R, A> each : requests) {
             if (found.contains(each.resource())) {
-                each.answer()
+                each.result()
                         .completeExceptionally(
                                 new SQLTransientException("Another transaction has locked the row of the lock "
                                         + each.resource() + ". Commit it, or roll it back."));
@@ -126,7 +126,7 @@ final class FailureIsolation {
     }
 
     private void remember(Set<Resource> found) {
-        if (blocked.size() >= MAXIMUM_REMEMBERED) {
+        if (blocked.size() >= MAX_BLOCKED_RESOURCES) {
             blocked.clear();
         }
         blocked.addAll(found);
@@ -134,6 +134,6 @@ final class FailureIsolation {
 
     private static <R, A> void fail(List<Request<R, A>> requests, DataAccessException failure) {
         Throwable cause = failure.getCause() instanceof SQLException sql ? sql : failure;
-        requests.forEach(each -> each.answer().completeExceptionally(cause));
+        requests.forEach(each -> each.result().completeExceptionally(cause));
     }
 }

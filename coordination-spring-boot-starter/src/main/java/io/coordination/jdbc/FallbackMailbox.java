@@ -47,7 +47,7 @@ public final class FallbackMailbox implements Mailbox {
     /** The time at which each instance last announced that it reads the table. */
     private final Map<String, Long> readers = new ConcurrentHashMap<>();
 
-    private final ReentrantLock creating = new ReentrantLock();
+    private final ReentrantLock createLock = new ReentrantLock();
 
     // Guarded by createLock; null after it has run
     private @Nullable Runnable createTable;
@@ -76,11 +76,11 @@ public final class FallbackMailbox implements Mailbox {
      * @param createTable runs before the table is first needed
      */
     public static Mailbox withoutListening(
-            DataSource dataSource, MailboxTable table, Duration patience, Runnable createTable) {
+            DataSource dataSource, MailboxTable table, Duration timeout, Runnable createTable) {
         NotificationStatus status = new NotificationStatus(arrive -> {});
-        status.missing("org.postgresql.PGConnection is not on the class path");
+        status.markUnavailable("org.postgresql.PGConnection is not on the class path");
         return new FallbackMailbox(
-                new PostgresMailbox(new OwnConnections(dataSource, patience)), status, table, createTable);
+                new PostgresMailbox(new OwnConnections(dataSource, timeout)), status, table, createTable);
     }
 
     @Override
@@ -93,12 +93,12 @@ public final class FallbackMailbox implements Mailbox {
         notifications.open(text -> {
             if (ANNOUNCEMENT.matcher(text).matches()) {
                 addReader(text.substring(READS_TABLE.length()));
-            } else if (status.arrive()) {
+            } else if (status.isDelivering()) {
                 receiver.accept(text);
             }
         });
         table.open(text -> {
-            if (!status.arrive()) {
+            if (!status.isDelivering()) {
                 receiver.accept(text);
             }
         });
@@ -116,7 +116,7 @@ public final class FallbackMailbox implements Mailbox {
         status.awaitFirstTest();
         long now = System.nanoTime();
         readers.values().removeIf(announced -> now - announced > ANNOUNCEMENT_LIFETIME);
-        if (status.arrive()) {
+        if (status.isDelivering()) {
             notifications.send(packets);
             storeForReaders(packets.stream()
                     .filter(packet -> readers.containsKey(packet.to()))
@@ -161,7 +161,7 @@ public final class FallbackMailbox implements Mailbox {
     @Override
     public boolean poll() {
         status.awaitFirstTest();
-        if (status.arrive()) {
+        if (status.isDelivering()) {
             mayHaveOldRows = true;
             return true;
         }
@@ -174,7 +174,7 @@ public final class FallbackMailbox implements Mailbox {
     }
 
     private void createTableOnce() {
-        creating.lock();
+        createLock.lock();
         try {
             Runnable create = createTable;
             createTable = null;
@@ -182,7 +182,7 @@ public final class FallbackMailbox implements Mailbox {
                 create.run();
             }
         } finally {
-            creating.unlock();
+            createLock.unlock();
         }
     }
 }

@@ -16,7 +16,7 @@ record FallbackWakeUps(Channel links, NotificationStatus status) {
         links.receive(SharedWakeUps.DESTINATION, (from, body) -> {
             try {
                 // If notifications work, the same wake-up also arrives as a notification
-                if (!status.arrive()) {
+                if (!status.isDelivering()) {
                     wakeUps.received(new String(body.bytes(), StandardCharsets.UTF_8));
                 }
             } catch (IllegalArgumentException malformed) {
@@ -26,7 +26,7 @@ record FallbackWakeUps(Channel links, NotificationStatus status) {
     }
 
     void send(List<String> texts) {
-        if (status.arrive()) {
+        if (status.isDelivering()) {
             return;
         }
         for (Member member : links.members()) {

@@ -74,7 +74,7 @@ record FeatureTables(String name, String nameInScript, List<String> suffixes) {
      * Runs statements that use the given connection. If the tables cause a failure, throws a
      * {@link BadSqlGrammarException} with an explanation.
      */
-    <T> T explaining(Connection connection, Supplier<T> statements) {
+    <T> T withErrorExplanation(Connection connection, Supplier<T> statements) {
         try {
             return statements.get();
         } catch (DataAccessException failure) {
@@ -92,7 +92,7 @@ record FeatureTables(String name, String nameInScript, List<String> suffixes) {
      *
      * @param prefix the start of the new exception's message
      */
-    RuntimeException refusal(DataAccessException failure, String prefix) {
+    RuntimeException translateFailure(DataAccessException failure, String prefix) {
         if (!SqlErrors.isTableUnusable(failure)) {
             return failure;
         }
@@ -106,17 +106,17 @@ record FeatureTables(String name, String nameInScript, List<String> suffixes) {
     }
 
     private String reason(SQLException failure, TableScript script) {
-        String answer = firstLine(failure);
-        String table = "the table " + tablesIn(answer);
-        if (SqlErrors.lacksRights(failure)) {
+        String errorMessage = firstLine(failure);
+        String table = "the table " + tablesIn(errorMessage);
+        if (SqlErrors.isAccessDenied(failure)) {
             return "the user of the DataSource is not permitted to use " + table + ". Grant it select, insert, update and delete.";
         }
         if (SqlErrors.isMissingColumn(failure)) {
-            return table + " lacks a column (" + answer + "). " + script.howToRepair();
+            return table + " lacks a column (" + errorMessage + "). " + script.howToRepair();
         }
         String problem = SqlErrors.isMissingTable(failure)
                 ? " is missing. "
-                : " is missing or is not as expected (" + answer + "). ";
+                : " is missing or is not as expected (" + errorMessage + "). ";
         return table
                 + problem
                 + script.howToCreate()
@@ -126,11 +126,11 @@ record FeatureTables(String name, String nameInScript, List<String> suffixes) {
     }
 
     /** Returns the tables named in a database error message, or all tables if it names none. */
-    private String tablesIn(String answer) {
+    private String tablesIn(String errorMessage) {
         List<String> all = suffixes.stream().map(suffix -> name + suffix).toList();
         List<String> named = all.stream()
                 .filter(table -> Pattern.compile("(?i)\\b" + StringUtils.unqualify(table) + "\\b(?!\\.)")
-                        .matcher(answer)
+                        .matcher(errorMessage)
                         .find())
                 .toList();
         return String.join(" or ", named.isEmpty() ? all : named);

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ForeignMessages {
 
-    private static final long KEPT_FOR = Sql.micros(Duration.ofDays(1));
+    private static final long RETENTION = Sql.micros(Duration.ofDays(1));
 
     private final DurableTables tables;
     private final JdbcOutbox outbox;
@@ -39,7 +39,7 @@ final class ForeignMessages {
                     "select id from " + tables.cursor + " where scope_id = ? and seen_at < " + statements.dialect.now()
                             + " - ? limit 1000",
                     scope,
-                    KEPT_FOR);
+                    RETENTION);
             List<String> ids = statements.queryNow(old, DurableTables::text);
             if (!ids.isEmpty()) {
                 statements.execute(DurableTables.delete(statements.dialect, tables.cursor, ids));
@@ -50,7 +50,7 @@ final class ForeignMessages {
 
     boolean accept(String topic, ProcessId sender, MessageId id, Body payload) {
         boolean isDurable = Envelope.isDurable(id);
-        if (isDurable && tables.separately(statements -> find(statements, "", sender.toString())) >= 0) {
+        if (isDurable && tables.withoutTransaction(statements -> find(statements, "", sender.toString())) >= 0) {
             return false;
         }
         return tables.underLock(
@@ -74,47 +74,47 @@ final class ForeignMessages {
     }
 
     /** The highest number among a sender's messages in the outbox. The sender is null for unnumbered messages. */
-    private record Left(String topic, @Nullable String sender, long highest) {}
+    private record OutboxBacklog(String topic, @Nullable String sender, long highest) {}
 
-    void adopt(ProcessId owner, Set<String> onlyLogged) {
+    void adopt(ProcessId owner, Set<String> logOnlyTopics) {
         Sql find = new Sql("select topic, sender, max(message_number) from " + outbox.table.name() + " where ")
                 .add(unlogged(owner))
                 .add(" group by topic, sender order by topic, case when sender is null then 1 else 0 end, sender");
-        List<Left> all = tables.bulkTransaction(statements ->
-                statements.query(find, (row, index) -> new Left(row.getString(1), row.getString(2), row.getLong(3))));
-        for (Left left : all) {
+        List<OutboxBacklog> backlogs = tables.bulkTransaction(statements ->
+                statements.query(find, (row, index) -> new OutboxBacklog(row.getString(1), row.getString(2), row.getLong(3))));
+        for (OutboxBacklog backlog : backlogs) {
             Function<Statements, Boolean> adoption = statements -> {
-                adopt(statements, owner, left, onlyLogged);
+                adopt(statements, owner, backlog, logOnlyTopics);
                 return true;
             };
             // Unnumbered messages have no mark and there may be millions, so the topic is not locked while they are
             // copied
-            boolean unused = left.sender() == null
+            boolean unused = backlog.sender() == null
                     ? tables.bulkTransaction(adoption)
-                    : tables.underLock(left.topic(), tables.topicId(left.topic()), tables::bulkTransaction, adoption);
+                    : tables.underLock(backlog.topic(), tables.topicId(backlog.topic()), tables::bulkTransaction, adoption);
         }
     }
 
-    private void adopt(Statements statements, ProcessId owner, Left left, Set<String> onlyLogged) {
+    private void adopt(Statements statements, ProcessId owner, OutboxBacklog backlog, Set<String> logOnlyTopics) {
         String table = outbox.table.name();
-        String sender = left.sender();
-        long mark = sender == null ? -1 : find(statements, left.topic(), sender);
+        String sender = backlog.sender();
+        long mark = sender == null ? -1 : find(statements, backlog.topic(), sender);
         Sql rows = unlogged(owner)
-                .add(" and topic = ? and ", left.topic())
+                .add(" and topic = ? and ", backlog.topic())
                 .add(
                         sender == null
                                 ? new Sql("sender is null")
-                                : new Sql("sender = ? and message_number <= ?", sender, left.highest()));
+                                : new Sql("sender = ? and message_number <= ?", sender, backlog.highest()));
         statements.execute(new Sql(
                         "insert into " + tables.log + " (" + DurableTables.LOG_COLUMNS + ") select id, ?, 0, ",
-                        tables.topicId(left.topic()))
+                        tables.topicId(backlog.topic()))
                 .add(statements.dialect.statementTime())
                 .add(", coalesce(sender, owner), coalesce(message_number, greatest(written_at, 1)), payload from "
                         + table + " where ")
                 .add(rows)
                 .add(" and coalesce(message_number, 0) > ?", mark));
         // The owner may still be running and may have committed more messages in the meantime
-        statements.execute((!onlyLogged.contains(left.topic())
+        statements.execute((!logOnlyTopics.contains(backlog.topic())
                         ? new Sql("update " + table + " set id = ").add(outbox.keys.asLogged())
                         : new Sql("delete from " + table))
                 .add(" where ")
@@ -123,8 +123,8 @@ final class ForeignMessages {
                         " and (coalesce(message_number, 0) <= ? or exists (select 1 from " + tables.log
                                 + " l where l.id = " + table + ".id))",
                         mark));
-        if (sender != null && left.highest() > mark) {
-            put(statements, "SENDER", left.topic(), sender, left.highest());
+        if (sender != null && backlog.highest() > mark) {
+            put(statements, "SENDER", backlog.topic(), sender, backlog.highest());
         }
     }
 

@@ -44,14 +44,14 @@ record HandOver(
             // A refused waiter may not have joined the queue yet
             return new HandOver(row, isByHolder, true, first, 0, SharedWakeUps.EVERYBODY);
         }
-        boolean losesItsPlace = !next.isEmpty() && !next.equals(first) && !others.contains(next);
+        boolean losesQueuePosition = !next.isEmpty() && !next.equals(first) && !others.contains(next);
         return new HandOver(
                 row,
                 isByHolder,
                 true,
                 first,
                 row.othersWait(),
-                losesItsPlace ? SharedWakeUps.EVERYBODY : LeaseRow.process(first));
+                losesQueuePosition ? SharedWakeUps.EVERYBODY : LeaseRow.process(first));
     }
 
     /**

@@ -33,8 +33,8 @@ final class HighWaterMarks {
             String application,
             List<String> keys,
             String number,
-            String allows,
-            String user,
+            String comparison,
+            String featureName,
             String advice) {}
 
     private final CallersTransaction transaction;
@@ -46,7 +46,7 @@ final class HighWaterMarks {
         this.layout = layout;
     }
 
-    static List<HighWaterMarks> in(Collection<DataSource> dataSources, Layout layout) {
+    static List<HighWaterMarks> forDataSources(Collection<DataSource> dataSources, Layout layout) {
         return dataSources.stream()
                 .map(dataSource -> new HighWaterMarks(dataSource, layout))
                 .toList();
@@ -56,11 +56,11 @@ final class HighWaterMarks {
      * Returns the first candidate whose data source has a transaction on the calling thread, or any candidate if there
      * is no such transaction.
      */
-    static HighWaterMarks ofTransaction(Collection<HighWaterMarks> all) {
-        return all.stream()
+    static HighWaterMarks forCurrentTransaction(Collection<HighWaterMarks> candidates) {
+        return candidates.stream()
                 .filter(HighWaterMarks::isInTransaction)
                 .findFirst()
-                .orElseGet(() -> all.iterator().next());
+                .orElseGet(() -> candidates.iterator().next());
     }
 
     boolean isInTransaction() {
@@ -89,38 +89,38 @@ final class HighWaterMarks {
      * @throws IllegalStateException if the calling thread has no transaction on this data source, or the table is
      *     missing
      */
-    boolean raise(List<String> key, long number, String failure) {
+    boolean raise(List<String> key, long number, String errorPrefix) {
         if (!isInTransaction()) {
             String reason = transaction.isAnyActive()
-                    ? "the active transaction does not use the " + layout.user() + "'s data source"
+                    ? "the active transaction does not use the " + layout.featureName() + "'s data source"
                     : "no transaction is active";
-            throw new IllegalStateException(failure + ": " + reason + ". " + layout.advice());
+            throw new IllegalStateException(errorPrefix + ": " + reason + ". " + layout.advice());
         }
         try {
             return run(jdbc -> format(jdbc).dialect().raise(jdbc, mark(jdbc, key, number)));
         } catch (DataAccessException e) {
-            throw layout.table().refusal(e, failure + ": ");
+            throw layout.table().translateFailure(e, errorPrefix + ": ");
         }
     }
 
     private Mark mark(JdbcTemplate jdbc, List<String> key, long number) {
-        TableFormat known = format(jdbc);
+        TableFormat tableFormat = format(jdbc);
         List<String> columns = new ArrayList<>(List.of("id"));
-        columns.addAll(known.afterApplication("application", layout.keys()));
+        columns.addAll(tableFormat.withApplicationPrefix("application", layout.keys()));
         columns.add(layout.number());
-        List<Object> values = new ArrayList<>(List.of(known.id(key)));
-        known.afterApplication(known.application(), key).forEach(text -> values.add(known.fit(text)));
+        List<Object> values = new ArrayList<>(List.of(tableFormat.id(key)));
+        tableFormat.withApplicationPrefix(tableFormat.application(), key).forEach(text -> values.add(tableFormat.replaceUnsupportedCharacters(text)));
         values.add(number);
-        return new Mark(table(), columns, values, layout.allows());
+        return new Mark(table(), columns, values, layout.comparison());
     }
 
     /** Like {@link #raise}, but in a new transaction that waits at most {@code timeout} for other transactions. */
-    void raiseOutside(List<String> key, long number, String failure, Duration patience) {
-        TransactionTemplate own = new TransactionTemplate(new DataSourceTransactionManager(transaction.dataSource()));
-        own.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
-        own.setTimeout((int) patience.toSeconds());
-        own.executeWithoutResult(status -> {
-            boolean unused = raise(key, number, failure);
+    void raiseOutside(List<String> key, long number, String errorPrefix, Duration timeout) {
+        TransactionTemplate template = new TransactionTemplate(new DataSourceTransactionManager(transaction.dataSource()));
+        template.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+        template.setTimeout((int) timeout.toSeconds());
+        template.executeWithoutResult(status -> {
+            boolean unused = raise(key, number, errorPrefix);
         });
     }
 
@@ -128,16 +128,16 @@ final class HighWaterMarks {
      * Returns whether a previously stored number is still present. The database may have rolled it back after an error
      * that the caller caught.
      */
-    boolean isKept(List<String> key, long number) {
+    boolean isStillStored(List<String> key, long number) {
         return run(jdbc -> mark(jdbc, key, number).stored(jdbc, "").contains(number));
     }
 
     TableFormat format(JdbcTemplate jdbc) {
-        TableFormat known = format;
-        if (known == null) {
-            known = TableFormat.of(jdbc, table(), layout.application());
-            format = known;
+        TableFormat tableFormat = format;
+        if (tableFormat == null) {
+            tableFormat = TableFormat.of(jdbc, table(), layout.application());
+            format = tableFormat;
         }
-        return known;
+        return tableFormat;
     }
 }

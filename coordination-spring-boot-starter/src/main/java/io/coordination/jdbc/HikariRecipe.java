@@ -18,7 +18,7 @@ import org.springframework.util.ClassUtils;
 final class HikariRecipe {
 
     /** Credentials providers exist since HikariCP 7. */
-    private static final boolean HAS_PROVIDERS =
+    private static final boolean CREDENTIALS_PROVIDER_PRESENT =
             ClassUtils.isPresent("com.zaxxer.hikari.HikariCredentialsProvider", HikariRecipe.class.getClassLoader());
 
     private HikariRecipe() {}
@@ -61,7 +61,7 @@ final class HikariRecipe {
      * overrides one of the getters.
      */
     private static Credentials credentials(HikariConfig pool) {
-        HikariCredentialsProvider provider = HAS_PROVIDERS ? pool.getCredentialsProvider() : null;
+        HikariCredentialsProvider provider = CREDENTIALS_PROVIDER_PRESENT ? pool.getCredentialsProvider() : null;
         if (provider != null) {
             return provider.getCredentials();
         }

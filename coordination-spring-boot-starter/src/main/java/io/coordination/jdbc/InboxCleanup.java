@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class InboxCleanup {
 
-    private static final Duration KEPT = Duration.ofDays(7);
+    private static final Duration RETENTION = Duration.ofDays(7);
 
     private final JdbcInbox inbox;
     private final ProcessId self;
@@ -72,7 +72,7 @@ public final class InboxCleanup {
         for (UsedRow row : List.copyOf(inbox.usedRows())) {
             if (!recorded.contains(row)) {
                 Kind kind = processes().anyMatch(row.sender()::equals) ? Kind.PROCESS : Kind.STORE;
-                inEachTable((table, format) -> {
+                forEachTable((table, format) -> {
                     if (table.record(format.id(row.key()), kind)) {
                         recorded.add(row);
                     }
@@ -84,7 +84,7 @@ public final class InboxCleanup {
 
     /** Records that the receiver of this inbox has restarted or is still running. Call this method after startup. */
     public void keepOwnRows() {
-        inEachTable((table, format) -> table.forEachOf(format.fit(inbox.receiver()), use -> {
+        forEachTable((table, format) -> table.forEachOfReceiver(format.replaceUnsupportedCharacters(inbox.receiver()), use -> {
             if (use.kind() == Kind.STORE) {
                 renew(table, use);
             }
@@ -101,19 +101,19 @@ public final class InboxCleanup {
     public void sweep(@Nullable Outbox outbox) {
         recorded.clear();
         keepOwnRows();
-        inEachTable((table, format) -> {
-            Set<String> others = stored(members.get().stream().map(Member::node), format);
-            Set<String> senders = new HashSet<>(stored(processes(), format));
+        forEachTable((table, format) -> {
+            Set<String> otherNodeIds = storedNames(members.get().stream().map(Member::node), format);
+            Set<String> senders = new HashSet<>(storedNames(processes(), format));
             if (outbox != null) {
-                senders.addAll(stored(outbox.senders().stream(), format));
+                senders.addAll(storedNames(outbox.senders().stream(), format));
             }
-            table.forEachOlderThan(KEPT, use -> {
+            table.forEachOlderThan(RETENTION, use -> {
                 InboxRow row = use.row();
                 if (row == null) {
                     table.delete(use);
                 } else if (row.number() != use.number() || senders.contains(row.sender())) {
                     renew(table, use);
-                } else if (others.contains(row.receiver())) {
+                } else if (otherNodeIds.contains(row.receiver())) {
                     // That instance may be running an older release. If not, it deletes its own rows for terminated
                     // processes
                     if (use.kind() == Kind.STORE) {
@@ -135,11 +135,11 @@ public final class InboxCleanup {
                 Stream.of(self), members.get().stream().map(Member::process).filter(Objects::nonNull));
     }
 
-    private static Set<String> stored(Stream<?> names, TableFormat format) {
-        return names.map(name -> format.fit(name.toString())).collect(Collectors.toSet());
+    private static Set<String> storedNames(Stream<?> names, TableFormat format) {
+        return names.map(name -> format.replaceUnsupportedCharacters(name.toString())).collect(Collectors.toSet());
     }
 
-    private void inEachTable(BiConsumer<LastUseRows, TableFormat> action) {
+    private void forEachTable(BiConsumer<LastUseRows, TableFormat> action) {
         for (LastUseRows table : tables) {
             TableFormat format = table.format();
             if (format != null) {

@@ -27,7 +27,7 @@ final class JdbcCursors implements Cursors {
      *
      * @param lowest the lowest position in the log, which is 0 if a message is unsequenced
      */
-    private record Found(Cursor cursor, long now, long lowest, long first, Pending pending) {}
+    private record CursorRow(Cursor cursor, long now, long lowest, long first, Pending pending) {}
 
     private final DurableTables tables;
 
@@ -39,7 +39,7 @@ final class JdbcCursors implements Cursors {
     public List<TopicProgress> look(String node, Collection<ListenerName> listeners) {
         List<String> ids =
                 listeners.stream().map(listener -> tables.id(listener, node)).toList();
-        List<Found> found = tables.separately(statements -> {
+        List<CursorRow> found = tables.withoutTransaction(statements -> {
             Dialect dialect = statements.dialect;
             if (!ids.isEmpty()) {
                 statements.execute(
@@ -66,7 +66,7 @@ final class JdbcCursors implements Cursors {
                 tables.scope);
     }
 
-    private static Found read(ResultSet row, int index) throws SQLException {
+    private static CursorRow read(ResultSet row, int index) throws SQLException {
         Cursor cursor = new Cursor(
                 Kind.valueOf(row.getString(1)),
                 row.getString(2),
@@ -74,21 +74,21 @@ final class JdbcCursors implements Cursors {
                 row.getString(4),
                 row.getLong(5),
                 row.getLong(6));
-        return new Found(
+        return new CursorRow(
                 cursor,
                 row.getLong(7),
-                orMaximum(row, 8),
-                orMaximum(row, 9),
-                new Pending(orMaximum(row, 10), orMaximum(row, 11)));
+                longOrMaxValue(row, 8),
+                longOrMaxValue(row, 9),
+                new Pending(longOrMaxValue(row, 10), longOrMaxValue(row, 11)));
     }
 
-    private static long orMaximum(ResultSet row, int column) throws SQLException {
+    private static long longOrMaxValue(ResultSet row, int column) throws SQLException {
         long value = row.getLong(column);
         return row.wasNull() ? Long.MAX_VALUE : value;
     }
 
-    private static List<TopicProgress> byTopic(List<Found> all) {
-        return all.stream()
+    private static List<TopicProgress> byTopic(List<CursorRow> rows) {
+        return rows.stream()
                 .collect(Collectors.groupingBy(found -> found.cursor().topic()))
                 .entrySet()
                 .stream()
@@ -96,23 +96,23 @@ final class JdbcCursors implements Cursors {
                 .toList();
     }
 
-    private static TopicProgress progress(String topic, List<Found> rows) {
+    private static TopicProgress progress(String topic, List<CursorRow> rows) {
         return new TopicProgress(
                 topic,
                 rows.get(0).now(),
-                rows.stream().map(Found::cursor).toList(),
+                rows.stream().map(CursorRow::cursor).toList(),
                 rows.stream().anyMatch(row -> row.lowest() == 0),
-                rows.stream().mapToLong(Found::first).min().orElseThrow(),
+                rows.stream().mapToLong(CursorRow::first).min().orElseThrow(),
                 rows.stream()
                         .filter(row -> row.cursor().isListener())
-                        .collect(Collectors.toMap(row -> row.cursor().listener(), Found::pending)));
+                        .collect(Collectors.toMap(row -> row.cursor().listener(), CursorRow::pending)));
     }
 
     @Override
     public Changes change(String topic, Function<TopicProgress, Changes> decision) {
         return tables.underLock(
                 topic, tables.startId(topic), body -> tables.transaction(Commit.DURABLE, body), statements -> {
-                    List<Found> rows = statements.queryNow(select(statements.dialect), JdbcCursors::read).stream()
+                    List<CursorRow> rows = statements.queryNow(select(statements.dialect), JdbcCursors::read).stream()
                             .filter(row -> row.cursor().topic().equals(topic))
                             .toList();
                     Set<String> present =
@@ -160,7 +160,7 @@ final class JdbcCursors implements Cursors {
     @Override
     public void advance(ListenerName listener, String node, long position) {
         List<String> ids = List.of(tables.id(listener, ""), tables.id(listener, node));
-        AtomicInteger unused = tables.separately(statements -> statements.count(new Sql(
+        AtomicInteger unused = tables.withoutTransaction(statements -> statements.count(new Sql(
                         "update " + statements.dialect.byId(tables.cursor)
                                 + " set log_position = ? where log_position < ? and ",
                         position,
@@ -193,7 +193,7 @@ final class JdbcCursors implements Cursors {
                                 + " where topic_id = ? and log_position = ? order by topic_id, log_position, committed_at limit 1)",
                         topicId,
                         oldestPosition);
-        return tables.separately(statements ->
+        return tables.withoutTransaction(statements ->
                         statements.query(sql, (row, index) -> new Waiting(row.getLong(1), row.getLong(2))))
                 .get(0);
     }

@@ -28,11 +28,11 @@ final class JdbcDeadLetters implements DeadLetterStore {
     private final DurableTables tables;
 
     /** The SQL fragment that selects this cluster's dead letters that are not being redelivered. */
-    private final String shown;
+    private final String visibleLetters;
 
     JdbcDeadLetters(DurableTables tables) {
         this.tables = tables;
-        this.shown = " from " + tables.deadLetter + " d where scope_id = ? and not exists (select 1 from " + tables.log
+        this.visibleLetters = " from " + tables.deadLetter + " d where scope_id = ? and not exists (select 1 from " + tables.log
                 + " l where l.id = concat('" + DurableTables.REDELIVERY + "', d.id))";
     }
 
@@ -57,12 +57,12 @@ final class JdbcDeadLetters implements DeadLetterStore {
         return ifDeleted(delete, statements -> insert(statements, letter));
     }
 
-    private boolean ifDeleted(Sql delete, Consumer<Statements> then) {
+    private boolean ifDeleted(Sql delete, Consumer<Statements> action) {
         return tables.transaction(Commit.DURABLE, statements -> {
             AtomicInteger deleted = statements.count(delete);
             statements.send();
             if (deleted.get() == 1) {
-                then.accept(statements);
+                action.accept(statements);
             }
             return deleted.get() == 1;
         });
@@ -81,7 +81,7 @@ final class JdbcDeadLetters implements DeadLetterStore {
                 letter.message().number(),
                 JdbcOutbox.encode(letter.payload()),
                 letter.attempts(),
-                storable(statements, letter.error()),
+                sanitize(statements, letter.error()),
                 ChronoUnit.MICROS.between(Instant.EPOCH, letter.failedAt())));
     }
 
@@ -89,13 +89,13 @@ final class JdbcDeadLetters implements DeadLetterStore {
      * Sanitizes the error text so that it cannot make the insert fail. PostgreSQL rejects NUL characters, and the table
      * may use a limited character set.
      */
-    private String storable(Statements statements, String error) {
-        return statements.format(tables.deadLetter).fit(error.replace('\0', ' '));
+    private String sanitize(Statements statements, String error) {
+        return statements.format(tables.deadLetter).replaceUnsupportedCharacters(error.replace('\0', ' '));
     }
 
     @Override
     public List<StoredDeadLetter> find(Filter filter, int maximum) {
-        Sql sql = new Sql("select " + COLUMNS + shown, tables.scope);
+        Sql sql = new Sql("select " + COLUMNS + visibleLetters, tables.scope);
         if (filter.id() != null) {
             sql.add(" and id = ?", filter.id().replace('\0', ' '));
         }
@@ -109,7 +109,7 @@ final class JdbcDeadLetters implements DeadLetterStore {
                     filter.message().number());
         }
         sql.add(filter.id() != null ? "" : " order by scope_id, failed_at").add(" limit ?", maximum);
-        return tables.separately(statements -> statements.query(sql, JdbcDeadLetters::read));
+        return tables.withoutTransaction(statements -> statements.query(sql, JdbcDeadLetters::read));
     }
 
     private static StoredDeadLetter read(ResultSet row, int index) throws SQLException {
@@ -127,8 +127,8 @@ final class JdbcDeadLetters implements DeadLetterStore {
 
     @Override
     public Map<ListenerName, Long> counts() {
-        Sql sql = new Sql("select topic, listener, count(*)" + shown + " group by topic, listener", tables.scope);
-        List<Map.Entry<ListenerName, Long>> counts = tables.separately(statements -> statements.query(
+        Sql sql = new Sql("select topic, listener, count(*)" + visibleLetters + " group by topic, listener", tables.scope);
+        List<Map.Entry<ListenerName, Long>> counts = tables.withoutTransaction(statements -> statements.query(
                 sql, (row, index) -> Map.entry(new ListenerName(row.getString(1), row.getString(2)), row.getLong(3))));
         return counts.stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }

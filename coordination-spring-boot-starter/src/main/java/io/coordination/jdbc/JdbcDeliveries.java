@@ -22,7 +22,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 /** Stores the deliveries of listeners that run once per application in a table. */
 final class JdbcDeliveries implements Deliveries {
 
-    private static final Duration FOR_THE_COMMIT = Duration.ofSeconds(30);
+    private static final Duration COMMIT_ALLOWANCE = Duration.ofSeconds(30);
 
     private final DurableTables tables;
     private final CallersTransaction transaction;
@@ -54,21 +54,21 @@ final class JdbcDeliveries implements Deliveries {
     public boolean handle(ListenerName listener, long position, Duration timeout, Inbox.Handling call)
             throws Exception {
         Inbox.Handling handling = () -> {
-            limitSilence(timeout.plus(FOR_THE_COMMIT));
+            applyNetworkTimeout(timeout.plus(COMMIT_ALLOWANCE));
             call.run();
         };
         String listenerId = tables.id(listener, "");
-        PlatformTransactionManager usual = manager.get();
+        PlatformTransactionManager original = manager.get();
         try {
-            return canPipeline && DeleteWithCommit.canReplace(usual)
+            return canPipeline && DeleteWithCommit.canReplace(original)
                     ? deleteWithCommit(
                             new DeleteWithCommit(
-                                    (DataSourceTransactionManager) usual,
+                                    (DataSourceTransactionManager) original,
                                     transaction,
                                     delete(tables, listenerId, position)),
                             listener,
                             handling)
-                    : deleteBeforeCommit(usual, listener, position, handling);
+                    : deleteBeforeCommit(original, listener, position, handling);
         } catch (HandlingFailedException checked) {
             throw checked.failure;
         }
@@ -91,14 +91,14 @@ final class JdbcDeliveries implements Deliveries {
         return Objects.requireNonNull(new TransactionTemplate(transactions).execute(status -> {
             requireOwnTransaction(listener);
             canPipeline = transaction.runInside(jdbc -> Dialect.of(jdbc).canPipeline(jdbc));
-            Runnable requireIntact = watchForRollback(listener);
+            Runnable requireNotRolledBack = watchForRollback(listener);
             HandlingFailedException.run(handling);
-            requireIntact.run();
-            boolean isOurs = delete(tables.id(listener, ""), position);
-            if (!isOurs) {
+            requireNotRolledBack.run();
+            boolean deleted = delete(tables.id(listener, ""), position);
+            if (!deleted) {
                 status.setRollbackOnly();
             }
-            return isOurs;
+            return deleted;
         }));
     }
 
@@ -106,19 +106,19 @@ final class JdbcDeliveries implements Deliveries {
      * Sets a network timeout on the transaction's connection until the transaction completes, unless the connection
      * already has one.
      */
-    private void limitSilence(Duration timeout) {
+    private void applyNetworkTimeout(Duration timeout) {
         Object unused = new JdbcTemplate(transaction.dataSource(), true).execute((Connection connection) -> {
-            int usual = NetworkTimeout.set(connection, (int) Math.min(Integer.MAX_VALUE, timeout.toMillis()));
-            if (usual != 0) {
-                return NetworkTimeout.set(connection, usual);
+            int original = NetworkTimeout.set(connection, (int) Math.min(Integer.MAX_VALUE, timeout.toMillis()));
+            if (original != 0) {
+                return NetworkTimeout.set(connection, original);
             }
             TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
                 @Override
                 public void afterCompletion(int status) {
-                    NetworkTimeout.restore(connection, usual);
+                    NetworkTimeout.restore(connection, original);
                 }
             });
-            return usual;
+            return original;
         });
     }
 
@@ -135,7 +135,7 @@ final class JdbcDeliveries implements Deliveries {
      * PostgreSQL rejects all further statements instead.
      */
     private Runnable watchForRollback(ListenerName listener) {
-        if (transaction.runInside(jdbc -> Dialect.of(jdbc).failsAfterAnError())) {
+        if (transaction.runInside(jdbc -> Dialect.of(jdbc).abortsTransactionOnError())) {
             return () -> {};
         }
         String id = UUID.randomUUID().toString().replace("-", "");

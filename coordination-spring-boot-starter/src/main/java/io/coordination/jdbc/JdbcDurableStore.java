@@ -45,7 +45,7 @@ public final class JdbcDurableStore implements AutoCloseable {
      * exception if the database does not respond.
      */
     public Optional<String> problem() {
-        return tables.problem();
+        return tables.findProblem();
     }
 
     /** {@return the store interfaces backed by these tables} */

@@ -33,7 +33,7 @@ import org.springframework.dao.DataAccessException;
  */
 public final class JdbcFencingGuard implements Fence {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration SHUT_OUT_TIMEOUT = Duration.ofSeconds(5);
 
     /** One token table per data source. */
     private final List<HighWaterMarks> tokens;
@@ -65,7 +65,7 @@ public final class JdbcFencingGuard implements Fence {
                 "guard",
                 "Call the guard inside the transaction that writes, for example in a @Transactional method; otherwise a"
                         + " later holder could write between the check and the write.");
-        this.tokens = HighWaterMarks.in(dataSources, layout);
+        this.tokens = HighWaterMarks.forDataSources(dataSources, layout);
     }
 
     /**
@@ -86,7 +86,7 @@ public final class JdbcFencingGuard implements Fence {
      *     missing
      */
     public void check(Resource resource, FencingToken token) {
-        if (!HighWaterMarks.ofTransaction(tokens).raise(key(resource), token.value(), failure(resource))) {
+        if (!HighWaterMarks.forCurrentTransaction(tokens).raise(key(resource), token.value(), errorPrefix(resource))) {
             throw new StaleTokenException(resource, token);
         }
     }
@@ -98,17 +98,17 @@ public final class JdbcFencingGuard implements Fence {
      */
     @Override
     public void shutOut(Resource resource, FencingToken token) {
-        List<IllegalStateException> withoutTable = new ArrayList<>();
+        List<IllegalStateException> missingTableErrors = new ArrayList<>();
         for (HighWaterMarks each : tokens) {
             try {
-                each.raiseOutside(key(resource), token.value() + 1, failure(resource), PATIENCE);
+                each.raiseOutside(key(resource), token.value() + 1, errorPrefix(resource), SHUT_OUT_TIMEOUT);
             } catch (IllegalStateException missing) {
-                withoutTable.add(missing);
+                missingTableErrors.add(missing);
             }
         }
         // No checks can run in a database that lacks the table, so fail only if all of them lack it
-        if (withoutTable.size() == tokens.size()) {
-            throw withoutTable.get(0);
+        if (missingTableErrors.size() == tokens.size()) {
+            throw missingTableErrors.get(0);
         }
     }
 
@@ -116,7 +116,7 @@ public final class JdbcFencingGuard implements Fence {
         return List.of(resource.name(), resource.key());
     }
 
-    private static String failure(Resource resource) {
+    private static String errorPrefix(Resource resource) {
         return "The write to " + resource + " cannot be checked";
     }
 }

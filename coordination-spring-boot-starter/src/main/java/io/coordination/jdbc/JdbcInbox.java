@@ -92,7 +92,7 @@ public final class JdbcInbox implements Inbox {
                 "<",
                 "inbox",
                 "Give the inbox the transaction manager of its data source; otherwise a message could" + " be recorded as handled although the handler's changes are lost.");
-        this.numbers = HighWaterMarks.in(dataSources, layout);
+        this.numbers = HighWaterMarks.forDataSources(dataSources, layout);
     }
 
     @Override
@@ -100,16 +100,16 @@ public final class JdbcInbox implements Inbox {
         List<String> key = List.of(receiver, subscriber, message.sender().toString());
         try {
             Boolean handled = transaction().execute(status -> {
-                HighWaterMarks here = HighWaterMarks.ofTransaction(numbers);
+                HighWaterMarks marks = HighWaterMarks.forCurrentTransaction(numbers);
                 // Raise the number before calling the handler, so that another process with this node id waits here
                 // until this transaction ends
-                boolean isNew = here.raise(
+                boolean isNew = marks.raise(
                         key,
                         message.number(),
                         "The message " + message + " cannot be handled exactly once by \"" + subscriber + "\"");
                 if (isNew) {
                     HandlingFailedException.run(handling);
-                    ensureKept(here, key, message, subscriber);
+                    ensureNotRolledBack(marks, key, message, subscriber);
                 }
                 return isNew;
             });
@@ -158,7 +158,7 @@ public final class JdbcInbox implements Inbox {
     }
 
     private <T> T inTransaction(Function<JdbcTemplate, T> statement) {
-        return HighWaterMarks.ofTransaction(numbers).run(statement);
+        return HighWaterMarks.forCurrentTransaction(numbers).run(statement);
     }
 
     /**
@@ -174,17 +174,17 @@ public final class JdbcInbox implements Inbox {
     }
 
     /** Fails if the database has rolled back the transaction after an error that the handler caught. */
-    private static void ensureKept(HighWaterMarks numbers, List<String> key, MessageId message, String subscriber) {
-        DataAccessException refusal = null;
+    private static void ensureNotRolledBack(HighWaterMarks numbers, List<String> key, MessageId message, String subscriber) {
+        DataAccessException cause = null;
         try {
-            if (numbers.isKept(key, message.number())) {
+            if (numbers.isStillStored(key, message.number())) {
                 return;
             }
         } catch (DataAccessException e) {
-            refusal = e;
+            cause = e;
         }
         throw new IllegalStateException(
                 "The message " + message + " counts as not handled by \"" + subscriber + "\": the database has rolled back its transaction after an error that the handler" + " caught. Let the handler propagate such errors, or prevent them.",
-                refusal);
+                cause);
     }
 }

@@ -39,19 +39,19 @@ public final class JdbcJobStore implements JobStore {
 
         private static final long serialVersionUID = 1L;
 
-        UnusableTableException(RuntimeException explained) {
-            super(explained.getMessage(), explained.getCause());
+        UnusableTableException(RuntimeException translated) {
+            super(translated.getMessage(), translated.getCause());
         }
     }
 
-    private static final int MAXIMUM_BATCH = 256;
-    private static final int LONGEST_NAME = 512;
+    private static final int MAX_BATCH_SIZE = 256;
+    private static final int MAX_NAME_LENGTH = 512;
 
     private final OwnConnections database;
     private final JobTable table;
     private final FeatureTables tables;
     private final Batches<List<Change>, Set<String>> batches =
-            new Batches<>(Workers.onDemand("coordination-jobs-jdbc"), MAXIMUM_BATCH, this::write);
+            new Batches<>(Workers.onDemand("coordination-jobs-jdbc"), MAX_BATCH_SIZE, this::write);
 
     private volatile @Nullable TableFormat format;
 
@@ -121,8 +121,8 @@ public final class JdbcJobStore implements JobStore {
                 .sorted(Comparator.comparing(Change::job))
                 .toList();
         Set<Change> written = new HashSet<>();
-        for (int from = 0; from < all.size(); from += MAXIMUM_BATCH) {
-            List<Change> part = all.subList(from, Math.min(all.size(), from + MAXIMUM_BATCH));
+        for (int from = 0; from < all.size(); from += MAX_BATCH_SIZE) {
+            List<Change> part = all.subList(from, Math.min(all.size(), from + MAX_BATCH_SIZE));
             Map<Change, AtomicInteger> counts = run(jdbc -> write(jdbc, part));
             part.stream()
                     .filter(change -> Objects.requireNonNull(counts.get(change)).get() == 1)
@@ -133,15 +133,15 @@ public final class JdbcJobStore implements JobStore {
     }
 
     private Map<Change, AtomicInteger> write(JdbcTemplate jdbc, List<Change> changes) {
-        TableFormat known = format(jdbc);
+        TableFormat tableFormat = format(jdbc);
         return Statements.separately(jdbc, Dialect.Commit.DURABLE, statements -> {
             Map<Change, AtomicInteger> counts = new HashMap<>();
             for (Change change : changes) {
                 try {
                     counts.put(
                             change,
-                            statements.count(change.expected() == 0 ? insert(known, change) : update(known, change)));
-                } catch (DuplicateKeyException anotherWasFirst) {
+                            statements.count(change.expected() == 0 ? insert(tableFormat, change) : update(tableFormat, change)));
+                } catch (DuplicateKeyException alreadyInserted) {
                     counts.put(change, new AtomicInteger());
                 }
             }
@@ -149,20 +149,20 @@ public final class JdbcJobStore implements JobStore {
         });
     }
 
-    private Sql insert(TableFormat known, Change change) {
-        String name = change.job().substring(0, Math.min(change.job().length(), LONGEST_NAME));
+    private Sql insert(TableFormat tableFormat, Change change) {
+        String name = change.job().substring(0, Math.min(change.job().length(), MAX_NAME_LENGTH));
         return new Sql(
-                "insert into " + table.name() + " (id, job_name, version, state, history" + known.lastColumn()
-                        + ") values (?, ?, ?, ?, ?" + known.lastValue() + ")"
-                        + known.dialect().unlessPresent(),
-                known.id(List.of(change.job())),
-                known.fit(name),
+                "insert into " + table.name() + " (id, job_name, version, state, history" + tableFormat.lastColumn()
+                        + ") values (?, ?, ?, ?, ?" + tableFormat.lastValue() + ")"
+                        + tableFormat.dialect().ignoreDuplicateClause(),
+                tableFormat.id(List.of(change.job())),
+                tableFormat.replaceUnsupportedCharacters(name),
                 change.next().version(),
                 change.next().state(),
                 change.history());
     }
 
-    private Sql update(TableFormat known, Change change) {
+    private Sql update(TableFormat tableFormat, Change change) {
         Sql sql = new Sql(
                 "update " + table.name() + " set version = ?, state = ?",
                 change.next().version(),
@@ -170,22 +170,22 @@ public final class JdbcJobStore implements JobStore {
         if (!change.history().isEmpty()) {
             sql.add(", history = left(concat(?, history), " + HISTORY_LENGTH + ")", change.history());
         }
-        return sql.add(" where id = ? and version = ?", known.id(List.of(change.job())), change.expected());
+        return sql.add(" where id = ? and version = ?", tableFormat.id(List.of(change.job())), change.expected());
     }
 
     private Map<String, String> byId(JdbcTemplate jdbc, List<String> jobs) {
-        TableFormat known = format(jdbc);
-        return jobs.stream().collect(Collectors.toMap(job -> known.id(List.of(job)), job -> job));
+        TableFormat tableFormat = format(jdbc);
+        return jobs.stream().collect(Collectors.toMap(job -> tableFormat.id(List.of(job)), job -> job));
     }
 
     private TableFormat format(JdbcTemplate jdbc) {
-        TableFormat known = format;
-        if (known == null) {
+        TableFormat tableFormat = format;
+        if (tableFormat == null) {
             jdbc.execute("select id from " + table.name() + " where id = ''");
-            known = TableFormat.of(jdbc, table.name(), table.application());
-            format = known;
+            tableFormat = TableFormat.of(jdbc, table.name(), table.application());
+            format = tableFormat;
         }
-        return known;
+        return tableFormat;
     }
 
     private <T> T run(Function<JdbcTemplate, T> statements) {
@@ -193,7 +193,7 @@ public final class JdbcJobStore implements JobStore {
             return database.run(statements);
         } catch (DataAccessException failure) {
             throw SqlErrors.isTableUnusable(failure)
-                    ? new UnusableTableException(tables.refusal(failure, ""))
+                    ? new UnusableTableException(tables.translateFailure(failure, ""))
                     : failure;
         }
     }

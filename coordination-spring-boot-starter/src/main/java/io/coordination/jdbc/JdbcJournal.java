@@ -36,7 +36,7 @@ public final class JdbcJournal implements Journal, AutoCloseable {
     private static final int READ_BATCH_SIZE = 32;
 
     /** A batch of large values must fit into one MariaDB packet. */
-    private static final int BYTES_IN_BATCH = 8 << 20;
+    private static final int MAX_BATCH_BYTES = 8 << 20;
 
     private final DedicatedConnections connections;
     private final CallersTransaction transaction;
@@ -47,7 +47,7 @@ public final class JdbcJournal implements Journal, AutoCloseable {
     private final JournalChanges changes;
     private final JournalQueries queries;
     private final Batches<Map.Entry<String, Duration>, Boolean> renewals;
-    private final Batches<JournalInserts.Owned, String> intents;
+    private final Batches<JournalInserts.OwnedIntent, String> intents;
     private final Batches<End, End> successes;
 
     /** Batched separately from successes, because aborts may wait for the transaction of a paused owner. */
@@ -81,7 +81,7 @@ public final class JdbcJournal implements Journal, AutoCloseable {
         changes = new JournalChanges(tables, settings.retention());
         queries = new JournalQueries(tables);
         Executor workers = Workers.onDemand("coordination-journal");
-        int size = Math.min(BATCH_SIZE, BYTES_IN_BATCH / settings.maximumSize());
+        int size = Math.min(BATCH_SIZE, MAX_BATCH_BYTES / settings.maximumSize());
         renewals = new Batches<>(workers, Integer.MAX_VALUE, batch -> {
             Set.copyOf(batch).forEach(lease -> changes.renew(lease.getKey(), lease.getValue()));
             return lease -> true;
@@ -90,7 +90,7 @@ public final class JdbcJournal implements Journal, AutoCloseable {
         successes = new Batches<>(workers, size, batch -> inserts.end(Purpose.RENEWAL, batch));
         aborts = new Batches<>(workers, size, batch -> inserts.end(Purpose.OTHER, batch));
         reads = new Batches<>(workers, READ_BATCH_SIZE, queries::steps);
-        lockReads = new Batches<>(workers, BATCH_SIZE, queries::attemptsUnder);
+        lockReads = new Batches<>(workers, BATCH_SIZE, queries::attemptsHoldingLocks);
         idReads = new Batches<>(workers, BATCH_SIZE, batch -> {
             Map<String, String> holders = tables.separately(
                     Purpose.RENEWAL, Commit.MAY_BE_LOST, statements -> inserts.holders(statements, batch));
@@ -124,7 +124,7 @@ public final class JdbcJournal implements Journal, AutoCloseable {
 
     @Override
     public String begin(Intent intent, String owner) {
-        return intents.send(new JournalInserts.Owned(intent, owner));
+        return intents.send(new JournalInserts.OwnedIntent(intent, owner));
     }
 
     @Override

@@ -37,7 +37,7 @@ final class JdbcKeyTransaction implements KeyTransaction {
     }
 
     @Override
-    public Found begin(List<String> keys, int earliest, int messages) {
+    public Snapshot begin(List<String> keys, int earliest, int messages) {
         List<Long> cursor = tables.lock(statements, listenerId);
         List<Long> now = statements.query(new Sql("select ").add(dialect.statementTime()), DurableTables::number);
         List<KeyRow> named = keys.isEmpty() ? List.of() : keyRows(dialect.in("k.id", keys));
@@ -55,7 +55,7 @@ final class JdbcKeyTransaction implements KeyTransaction {
             throw new IllegalStateException("The listener \"" + listener.name() + "\" is not registered.");
         }
         Stream.concat(named.stream(), first.stream()).forEach(row -> present.add(row.key()));
-        return new Found(now.get(0), named, first, page);
+        return new Snapshot(now.get(0), named, first, page);
     }
 
     private List<KeyRow> keyRows(Sql condition) {
@@ -75,16 +75,16 @@ final class JdbcKeyTransaction implements KeyTransaction {
     }
 
     @Override
-    public Stored read(List<String> asked, List<String> claimed, int deliveriesOfEach) {
-        List<String> existing = asked.isEmpty()
+    public Stored read(List<String> requested, List<String> claimed, int deliveriesPerKey) {
+        List<String> existing = requested.isEmpty()
                 ? List.of()
                 : statements.query(
-                        new Sql("select id from " + tables.key + " where ").add(dialect.in("id", asked)),
+                        new Sql("select id from " + tables.key + " where ").add(dialect.in("id", requested)),
                         DurableTables::text);
         List<Map.Entry<String, LogEntry>> messages = claimed.isEmpty()
                 ? List.of()
                 : statements.query(
-                        firstOfEach(claimed, deliveriesOfEach),
+                        firstDeliveriesPerKey(claimed, deliveriesPerKey),
                         (row, index) -> Map.entry(row.getString(8), DurableTables.entry(row, index)));
         statements.send();
         present.addAll(existing);
@@ -96,7 +96,7 @@ final class JdbcKeyTransaction implements KeyTransaction {
                                 Map.Entry::getKey, Collectors.mapping(Map.Entry::getValue, Collectors.toList()))));
     }
 
-    private Sql firstOfEach(List<String> keys, int maximum) {
+    private Sql firstDeliveriesPerKey(List<String> keys, int maximum) {
         Sql deliveries = dialect.forEach(
                 keys,
                 key -> new Sql("select key_id, log_position from " + tables.delivery + " where key_id = ")

@@ -45,7 +45,7 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
  */
 public final class JdbcLeaseStore implements BlockingLeaseStore {
 
-    private static final int SWEPT_AT_A_TIME = 500;
+    private static final int SWEEP_BATCH_SIZE = 500;
 
     private final OwnConnections database;
     private final LockTable table;
@@ -64,12 +64,12 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
      * @param timeout the maximum duration of a statement
      * @param wakeUps notifies waiters of a release, or {@code null} if waiters must poll
      */
-    public JdbcLeaseStore(DataSource dataSource, LockTable table, Duration patience, @Nullable SharedWakeUps wakeUps) {
-        this.database = new OwnConnections(dataSource, patience, FeatureTables.of(table));
+    public JdbcLeaseStore(DataSource dataSource, LockTable table, Duration timeout, @Nullable SharedWakeUps wakeUps) {
+        this.database = new OwnConnections(dataSource, timeout, FeatureTables.of(table));
         this.table = table;
         this.wakeUps = wakeUps;
         this.encryption = wakeUps != null && wakeUps.isExposed() ? WakeUpEncryption.of(table, wakeUps) : null;
-        this.isolation = new FailureIsolation(this::blocked, patience);
+        this.isolation = new FailureIsolation(this::blocked, timeout);
     }
 
     /**
@@ -97,34 +97,34 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
             Object unused = database.run(jdbc -> protocol(jdbc).rows().read(jdbc, List.of("")));
         } catch (DataAccessException e) {
             // This also covers errors that the server reports while connecting, such as an unknown database
-            RuntimeException explained = FeatureTables.of(table).refusal(e, "");
-            if (explained == e && e.getCause() instanceof SQLException cause) {
+            RuntimeException translated = FeatureTables.of(table).translateFailure(e, "");
+            if (translated == e && e.getCause() instanceof SQLException cause) {
                 throw cause;
             }
-            throw explained;
+            throw translated;
         }
     }
 
     @Override
     public AcquireAnswer acquire(LeaseRequest request) throws SQLException {
-        return unwrapped(() -> acquireAll(List.of(request)).get(0));
+        return unwrapSqlException(() -> acquireAll(List.of(request)).get(0));
     }
 
     @Override
     public AcquireAnswer.@Nullable Granted reacquire(Ticket released, LeaseRequest request) throws SQLException {
-        return unwrapped(() ->
+        return unwrapSqlException(() ->
                         database.run(jdbc -> Optional.ofNullable(protocol(jdbc).reacquire(jdbc, released, request))))
                 .orElse(null);
     }
 
     @Override
     public RenewAnswer renew(LeaseRequest request) throws SQLException {
-        return unwrapped(() -> renewAll(List.of(request)).get(0));
+        return unwrapSqlException(() -> renewAll(List.of(request)).get(0));
     }
 
     @Override
     public void release(Resource resource, Ticket ticket) throws SQLException {
-        Object unused = unwrapped(() -> releaseAll(List.of(new LeaseRelease(resource, ticket))));
+        Object unused = unwrapSqlException(() -> releaseAll(List.of(new LeaseRelease(resource, ticket))));
     }
 
     @Override
@@ -174,7 +174,7 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
             return List.of();
         }
         Map<Resource, LeaseRow> rows =
-                unwrapped(() -> database.run(jdbc -> protocol(jdbc).rows().readLocks(jdbc, awaited)));
+                unwrapSqlException(() -> database.run(jdbc -> protocol(jdbc).rows().readLocks(jdbc, awaited)));
         rows.values().removeIf(row -> !row.isHeld());
         return awaited.stream().filter(resource -> !rows.containsKey(resource)).toList();
     }
@@ -191,12 +191,12 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
         int swept = 0;
         while (true) {
             List<String> ids =
-                    unwrapped(() -> database.run(jdbc -> protocol(jdbc).rows().unused(jdbc, age, SWEPT_AT_A_TIME)));
+                    unwrapSqlException(() -> database.run(jdbc -> protocol(jdbc).rows().unused(jdbc, age, SWEEP_BATCH_SIZE)));
             if (!ids.isEmpty()) {
-                swept += unwrapped(
+                swept += unwrapSqlException(
                         () -> database.run(jdbc -> protocol(jdbc).rows().deleteIfUnused(jdbc, ids, age)));
             }
-            if (ids.size() < SWEPT_AT_A_TIME) {
+            if (ids.size() < SWEEP_BATCH_SIZE) {
                 return swept;
             }
         }
@@ -204,8 +204,8 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
 
     private List<AcquireAnswer> acquireAll(List<LeaseRequest> requests) {
         return requests.stream().allMatch(request -> request.permit() == null)
-                ? waking((jdbc, toSend) -> protocol(jdbc).acquire(jdbc, requests, toSend))
-                : waking((jdbc, toSend) -> new PermitSearch(protocol(jdbc), jdbc, toSend).acquire(requests));
+                ? runAndSendWakeUps((jdbc, toSend) -> protocol(jdbc).acquire(jdbc, requests, toSend))
+                : runAndSendWakeUps((jdbc, toSend) -> new PermitSearch(protocol(jdbc), jdbc, toSend).acquire(requests));
     }
 
     private List<RenewAnswer> renewAll(List<LeaseRequest> requests) {
@@ -213,14 +213,14 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
     }
 
     private List<ReleaseAnswer> releaseAll(List<LeaseRelease> releases) {
-        return waking((jdbc, toSend) -> protocol(jdbc).release(jdbc, releases, toSend));
+        return runAndSendWakeUps((jdbc, toSend) -> protocol(jdbc).release(jdbc, releases, toSend));
     }
 
     /**
      * Runs the statements, and sends the wake-ups after the connection has been released, because sending may need a
      * connection too.
      */
-    private <T> T waking(BiFunction<JdbcTemplate, Set<WakeUp>, T> statements) {
+    private <T> T runAndSendWakeUps(BiFunction<JdbcTemplate, Set<WakeUp>, T> statements) {
         Set<WakeUp> toSend = new LinkedHashSet<>();
         try {
             return database.run(jdbc -> {
@@ -249,7 +249,7 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
                 return suspects.stream()
                         .filter(resource -> blocked.contains(rows.id(resource)))
                         .collect(Collectors.toSet());
-            } catch (BadSqlGrammarException beforeSkipLocked) {
+            } catch (BadSqlGrammarException skipLockedUnsupported) {
                 // MariaDB before 10.6 and MySQL before 8 do not support SKIP LOCKED
                 return Set.of();
             }
@@ -264,7 +264,7 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
         return Objects.requireNonNull(protocol.get());
     }
 
-    private static <T> T unwrapped(Supplier<T> statements) throws SQLException {
+    private static <T> T unwrapSqlException(Supplier<T> statements) throws SQLException {
         try {
             return statements.get();
         } catch (DataAccessException e) {

@@ -43,7 +43,7 @@ public final class JdbcOutbox implements Outbox {
     final OutboxTable table;
     final OutboxKeys keys;
 
-    private final OwnConnections own;
+    private final OwnConnections connections;
     private final TimeSource clock = new SystemTimeSource();
     private final HybridClock order = new HybridClock();
     private volatile long size;
@@ -58,17 +58,17 @@ public final class JdbcOutbox implements Outbox {
     /** Creates an outbox that takes over only the messages of the given cluster, and messages without a cluster. */
     public JdbcOutbox(DataSource dataSource, OutboxTable table, String cluster) {
         this.transaction = new CallersTransaction(dataSource, FeatureTables.of(table));
-        this.own = new OwnConnections(dataSource, NETWORK_TIMEOUT, FeatureTables.of(table));
+        this.connections = new OwnConnections(dataSource, NETWORK_TIMEOUT, FeatureTables.of(table));
         this.table = table;
         this.keys = new OutboxKeys(cluster);
     }
 
     @Override
     public Row add(ProcessId owner, String topic, Body payload) {
-        boolean unusedPlace = requireWritable(topic);
+        boolean unusedInTransaction = requireWritable(topic);
         Row row = new Row(keys.unlogged(), owner, null, topic, payload);
         Sql insert = insert(row, nextTime());
-        int unused = explained(() -> transaction.run(jdbc -> jdbc.update(insert.text(), insert.values())));
+        int unused = translateErrors(() -> transaction.run(jdbc -> jdbc.update(insert.text(), insert.values())));
         return row;
     }
 
@@ -77,14 +77,14 @@ public final class JdbcOutbox implements Outbox {
      * the outbox.
      */
     boolean requireWritable(String topic) {
-        boolean isInside = transaction.isActive();
-        if (!isInside && transaction.isAnyActive()) {
-            throw refusal(topic, "the active transaction does not use the outbox's data source");
+        boolean inTransaction = transaction.isActive();
+        if (!inTransaction && transaction.isAnyActive()) {
+            throw notWritableError(topic, "the active transaction does not use the outbox's data source");
         }
-        if (isInside && TransactionSynchronizationManager.isCurrentTransactionReadOnly()) {
-            throw refusal(topic, "the active transaction is read-only");
+        if (inTransaction && TransactionSynchronizationManager.isCurrentTransactionReadOnly()) {
+            throw notWritableError(topic, "the active transaction is read-only");
         }
-        return isInside;
+        return inTransaction;
     }
 
     /** Returns a timestamp that increases with each call. */
@@ -120,20 +120,20 @@ public final class JdbcOutbox implements Outbox {
         List<Object[]> values = IntStream.range(0, messages.size())
                 .mapToObj(i -> values(messages.get(i), owner, ids.get(i)))
                 .toList();
-        return explained(() -> own.runInTransaction(jdbc -> {
+        return translateErrors(() -> connections.runInTransaction(jdbc -> {
             int[] changed = jdbc.batchUpdate(claim, values);
             Set<String> claimed = new HashSet<>();
-            Map<String, MessageId> unsure = new HashMap<>();
+            Map<String, MessageId> unconfirmed = new HashMap<>();
             for (int i = 0; i < messages.size(); i++) {
                 if (changed[i] > 0) {
                     claimed.add(messages.get(i).key());
                 } else {
                     // A driver may not report update counts for a batch, and an earlier attempt may have committed
                     // without confirmation
-                    unsure.put(messages.get(i).key(), ids.get(i));
+                    unconfirmed.put(messages.get(i).key(), ids.get(i));
                 }
             }
-            claimed.addAll(unsure.isEmpty() ? List.of() : withIds(jdbc, owner, unsure));
+            claimed.addAll(unconfirmed.isEmpty() ? List.of() : withIds(jdbc, owner, unconfirmed));
             return claimed;
         }));
     }
@@ -158,14 +158,14 @@ public final class JdbcOutbox implements Outbox {
     }
 
     private static Object[] values(Row message, ProcessId owner, MessageId id) {
-        MessageId before = message.id();
+        MessageId previousId = message.id();
         return new Object[] {
             owner.toString(),
             id.sender().toString(),
             id.number(),
             message.key(),
             message.owner().toString(),
-            before == null ? 0L : before.number()
+            previousId == null ? 0L : previousId.number()
         };
     }
 
@@ -173,7 +173,7 @@ public final class JdbcOutbox implements Outbox {
     public void remove(Collection<String> handled) {
         String sql = "delete from " + table.name() + " where id = ?";
         List<Object[]> values = handled.stream().map(key -> new Object[] {key}).toList();
-        int[] unused = explained(() -> own.runInTransaction(jdbc -> jdbc.batchUpdate(sql, values)));
+        int[] unused = translateErrors(() -> connections.runInTransaction(jdbc -> jdbc.batchUpdate(sql, values)));
     }
 
     @Override
@@ -181,9 +181,9 @@ public final class JdbcOutbox implements Outbox {
         Sql sql = new Sql(
                         "select owner, min(written_at), count(*) from " + table.name() + " where application = ? and ",
                         table.application())
-                .add(keys.isOwn())
+                .add(keys.belongsToCluster())
                 .add(" group by owner");
-        List<Owner> owners = explained(() -> own.run(jdbc -> jdbc.query(
+        List<Owner> owners = translateErrors(() -> connections.run(jdbc -> jdbc.query(
                 sql.text(),
                 (row, number) -> new Owner(ProcessId.parse(row.getString(1)), row.getLong(2), row.getLong(3)),
                 sql.values())));
@@ -196,7 +196,7 @@ public final class JdbcOutbox implements Outbox {
     @Override
     public Set<ProcessId> senders() {
         String sql = "select distinct sender from " + table.name() + " where sender is not null";
-        return explained(() -> own.run(jdbc -> jdbc.queryForList(sql, String.class))).stream()
+        return translateErrors(() -> connections.run(jdbc -> jdbc.queryForList(sql, String.class))).stream()
                 .map(ProcessId::parse)
                 .collect(Collectors.toSet());
     }
@@ -207,12 +207,12 @@ public final class JdbcOutbox implements Outbox {
     }
 
     @Override
-    public List<Row> first(ProcessId owner, int most) {
+    public List<Row> first(ProcessId owner, int limit) {
         String sql = "select id, sender, message_number, topic, payload from " + table.name()
                 + " where owner = ? and application = ?"
                 + " order by case when sender is null then 1 else 0 end, sender, message_number, written_at";
-        return explained(() -> own.run(jdbc -> {
-            jdbc.setMaxRows(most);
+        return translateErrors(() -> connections.run(jdbc -> {
+            jdbc.setMaxRows(limit);
             return jdbc.query(sql, (row, number) -> read(row, owner), owner.toString(), table.application());
         }));
     }
@@ -227,15 +227,15 @@ public final class JdbcOutbox implements Outbox {
                 decode(row.getString(5)));
     }
 
-    private static IllegalStateException refusal(String topic, String reason) {
+    private static IllegalStateException notWritableError(String topic, String reason) {
         return new IllegalStateException("A message to the topic \"" + topic + "\" cannot be written into the outbox: " + reason + ". Publish it in a read-write transaction on the outbox's data source, or outside any" + " transaction.");
     }
 
-    <T> T explained(Supplier<@Nullable T> statements) {
+    <T> T translateErrors(Supplier<@Nullable T> statements) {
         try {
             return Objects.requireNonNull(statements.get());
         } catch (DataAccessException e) {
-            throw FeatureTables.of(table).refusal(e, "The outbox cannot be used: ");
+            throw FeatureTables.of(table).translateFailure(e, "The outbox cannot be used: ");
         }
     }
 }

@@ -35,8 +35,8 @@ public final class JdbcRegistry implements Registry, NodeIdReservations {
      * Creates a registry. Processes discover each other if their tables name the same application and their clusters
      * are the same.
      */
-    public JdbcRegistry(DataSource dataSource, LockTable table, String cluster, Duration patience) {
-        this.database = new OwnConnections(dataSource, patience, FeatureTables.of(table));
+    public JdbcRegistry(DataSource dataSource, LockTable table, String cluster, Duration timeout) {
+        this.database = new OwnConnections(dataSource, timeout, FeatureTables.of(table));
         this.table = table.name();
         this.reader = new RegistrationReader("the table " + table.name());
         this.scope =
@@ -80,9 +80,9 @@ public final class JdbcRegistry implements Registry, NodeIdReservations {
     @Override
     public List<Entry> list() {
         // A migration may have widened the columns
-        int cut = RegistrationReader.MAXIMUM_LENGTH + 1;
+        int truncateAt = RegistrationReader.MAXIMUM_LENGTH + 1;
         return reader.read(database.run(jdbc -> jdbc.query(
-                "select left(id, 64), left(next_owner, " + cut + "), left(lock_key, " + cut
+                "select left(id, 64), left(next_owner, " + truncateAt + "), left(lock_key, " + truncateAt
                         + "), token_base, lease_until from " + table
                         + " where id between ? and ? and lease_until > "
                         + Dialect.of(jdbc).now()

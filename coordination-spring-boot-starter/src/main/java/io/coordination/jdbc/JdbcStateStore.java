@@ -32,7 +32,7 @@ public final class JdbcStateStore implements SharedStateStore {
     private final StateTable table;
 
     /** Whether each write is committed immediately, even if the caller has a transaction. */
-    private final boolean isOutside;
+    private final boolean ignoresTransactions;
 
     private volatile @Nullable TableFormat format;
 
@@ -49,42 +49,42 @@ public final class JdbcStateStore implements SharedStateStore {
                 false);
     }
 
-    private JdbcStateStore(CallersTransaction transaction, StateTable table, boolean isOutside) {
+    private JdbcStateStore(CallersTransaction transaction, StateTable table, boolean ignoresTransactions) {
         this.transaction = transaction;
         this.table = table;
-        this.isOutside = isOutside;
+        this.ignoresTransactions = ignoresTransactions;
     }
 
     @Override
     public SharedStateStore outsideOfTransactions() {
-        return isOutside ? this : new JdbcStateStore(transaction, table, true);
+        return ignoresTransactions ? this : new JdbcStateStore(transaction, table, true);
     }
 
     @Override
     public boolean isInTransaction() {
-        return !isOutside && transaction.isActive();
+        return !ignoresTransactions && transaction.isActive();
     }
 
     @Override
-    public void afterTransaction(Consumer<Boolean> stays) {
-        if (isOutside) {
-            stays.accept(true);
+    public void afterTransaction(Consumer<Boolean> onCompletion) {
+        if (ignoresTransactions) {
+            onCompletion.accept(true);
         } else {
-            transaction.afterCompletion(stays);
+            transaction.afterCompletion(onCompletion);
         }
     }
 
     private <T> T run(Function<JdbcTemplate, T> statement) {
-        return isOutside ? transaction.runOutside(statement) : transaction.run(statement);
+        return ignoresTransactions ? transaction.runOutside(statement) : transaction.run(statement);
     }
 
     @Override
     public @Nullable StoredState load(String machine, String key) {
         List<StoredState> found = run(jdbc -> {
-            TableFormat known = format(jdbc);
+            TableFormat tableFormat = format(jdbc);
             String sql = "select state, version, token, transition_id, stamp, definition, pending_to, pending_until - "
-                    + known.dialect().now() + " from " + table.name() + " where id = ?";
-            return jdbc.query(sql, (row, number) -> read(row), known.id(List.of(machine, key)));
+                    + tableFormat.dialect().now() + " from " + table.name() + " where id = ?";
+            return jdbc.query(sql, (row, number) -> read(row), tableFormat.id(List.of(machine, key)));
         });
         return found.isEmpty() ? null : found.get(0);
     }
@@ -115,30 +115,30 @@ public final class JdbcStateStore implements SharedStateStore {
     }
 
     private int write(JdbcTemplate jdbc, String machine, String key, String expected, StoredState next) {
-        TableFormat known = format(jdbc);
-        String now = known.dialect().now();
-        String id = known.id(List.of(machine, key));
+        TableFormat tableFormat = format(jdbc);
+        String now = tableFormat.dialect().now();
+        String id = tableFormat.id(List.of(machine, key));
         Pending pending = next.pending();
         List<@Nullable Object> values = new ArrayList<>(Arrays.asList(
-                known.fit(next.state()),
+                tableFormat.replaceUnsupportedCharacters(next.state()),
                 next.version(),
                 next.token(),
                 next.transition(),
                 next.stamp(),
                 next.definition(),
-                pending == null ? null : known.fit(pending.to()),
+                pending == null ? null : tableFormat.replaceUnsupportedCharacters(pending.to()),
                 pending == null ? 0 : Sql.micros(pending.left()),
                 id));
         if (expected.isEmpty()) {
-            values.add(known.fit(machine.substring(0, Math.min(machine.length(), 255))));
-            values.add(known.fit(key.substring(0, Math.min(key.length(), 512))));
+            values.add(tableFormat.replaceUnsupportedCharacters(machine.substring(0, Math.min(machine.length(), 255))));
+            values.add(tableFormat.replaceUnsupportedCharacters(key.substring(0, Math.min(key.length(), 512))));
             String insert = "insert into " + table.name() + " (state, version, token, transition_id, stamp, definition,"
-                    + " pending_to, pending_until, id, machine, state_key" + known.lastColumn()
-                    + ") values (?, ?, ?, ?, ?, ?, ?, " + now + " + ?, ?, ?, ?" + known.lastValue() + ")"
-                    + known.dialect().unlessPresent();
+                    + " pending_to, pending_until, id, machine, state_key" + tableFormat.lastColumn()
+                    + ") values (?, ?, ?, ?, ?, ?, ?, " + now + " + ?, ?, ?, ?" + tableFormat.lastValue() + ")"
+                    + tableFormat.dialect().ignoreDuplicateClause();
             try {
                 return jdbc.update(insert, values.toArray());
-            } catch (DuplicateKeyException anotherWasFirst) {
+            } catch (DuplicateKeyException alreadyInserted) {
                 return 0;
             }
         }
@@ -150,11 +150,11 @@ public final class JdbcStateStore implements SharedStateStore {
     }
 
     private TableFormat format(JdbcTemplate jdbc) {
-        TableFormat known = format;
-        if (known == null) {
-            known = TableFormat.of(jdbc, table.name(), table.application());
-            format = known;
+        TableFormat tableFormat = format;
+        if (tableFormat == null) {
+            tableFormat = TableFormat.of(jdbc, table.name(), table.application());
+            format = tableFormat;
         }
-        return known;
+        return tableFormat;
     }
 }

@@ -34,7 +34,7 @@ final class JdbcTopicLog implements TopicLog {
 
     @Override
     public Added add(ProcessId owner, String topic, Body payload, Runnable committed) {
-        boolean isInside = outbox.requireWritable(topic);
+        boolean inTransaction = outbox.requireWritable(topic);
         long number = outbox.nextTime();
         Outbox.Row row = new Outbox.Row(outbox.keys.logged(number), owner, null, topic, payload);
         MessageId id = new MessageId(owner, number);
@@ -43,7 +43,7 @@ final class JdbcTopicLog implements TopicLog {
             statements.execute(tables.append(statements.dialect, row.key(), topic, id, payload, null));
             return true;
         };
-        boolean unused = outbox.explained(() -> isInside
+        boolean unused = outbox.translateErrors(() -> inTransaction
                 ? outbox.transaction.runInside(jdbc -> {
                     Statements statements = new Statements(jdbc);
                     boolean written = write.apply(statements);
@@ -52,7 +52,7 @@ final class JdbcTopicLog implements TopicLog {
                 })
                 : outbox.transaction.runOutside(
                         jdbc -> Statements.inTransaction(jdbc, dialect -> List.of("begin"), write)));
-        if (isInside) {
+        if (inTransaction) {
             CommitTime.of(tables, outbox.transaction).add(row.key(), topic, committed);
         } else {
             committed.run();
@@ -86,9 +86,9 @@ final class JdbcTopicLog implements TopicLog {
                 maximum);
         List<Long> count = tables.transaction(Purpose.RENEWAL, Commit.DURABLE, statements -> {
             List<Long> head = tables.lock(statements, topicId);
-            Sql atOnce = statements.dialect.sequence(tables.log, tables.cursor, topicId, firstIds);
-            if (atOnce != null) {
-                return statements.query(atOnce, DurableTables::number);
+            Sql singleStatement = statements.dialect.sequence(tables.log, tables.cursor, topicId, firstIds);
+            if (singleStatement != null) {
+                return statements.query(singleStatement, DurableTables::number);
             }
             List<String> ids = statements.queryNow(firstIds, DurableTables::text);
             return ids.isEmpty() || head.isEmpty() ? List.of() : List.of(number(statements, topicId, head.get(0), ids));
@@ -99,7 +99,7 @@ final class JdbcTopicLog implements TopicLog {
     private long number(Statements statements, String topicId, long head, List<String> ids) {
         Dialect dialect = statements.dialect;
         statements.execute(new Sql("update " + dialect.byId(tables.log) + " set log_position = ? + ", head)
-                .add(dialect.placeIn("id", ids))
+                .add(dialect.positionIn("id", ids))
                 .add(" where ")
                 .add(dialect.in("id", ids)));
         statements.execute(
@@ -109,7 +109,7 @@ final class JdbcTopicLog implements TopicLog {
 
     @Override
     public List<LogEntry> read(String topic, long after, int maximum) {
-        return tables.separately(statements ->
+        return tables.withoutTransaction(statements ->
                 statements.query(read(tables, topic, new Sql("?", after), maximum), DurableTables::entry));
     }
 
@@ -127,7 +127,7 @@ final class JdbcTopicLog implements TopicLog {
         if (keys.isEmpty()) {
             return Map.of();
         }
-        List<Map.Entry<String, Long>> found = tables.separately(statements -> statements.query(
+        List<Map.Entry<String, Long>> found = tables.withoutTransaction(statements -> statements.query(
                 new Sql("select id, log_position from " + tables.log + " where ")
                         .add(statements.dialect.in("id", keys)),
                 (row, index) -> Map.entry(row.getString(1), row.getLong(2))));
@@ -142,7 +142,7 @@ final class JdbcTopicLog implements TopicLog {
                         + " order by topic_id, log_position limit 1",
                 tables.topicId(topic),
                 time);
-        return tables.separately(statements -> statements.query(sql, DurableTables::number)).stream()
+        return tables.withoutTransaction(statements -> statements.query(sql, DurableTables::number)).stream()
                 .mapToLong(Long::longValue)
                 .findFirst();
     }

@@ -18,14 +18,14 @@ import java.util.stream.IntStream;
 /** Updates and deletes journal rows, always by id. */
 record JournalChanges(JournalTables tables, Duration retention) {
 
-    private static final int PART_SIZE = 1_000;
+    private static final int CHUNK_SIZE = 1_000;
 
     /** A compare-and-set on a root step. */
     record Replacement(String rootId, Progress expected, Progress next) {}
 
-    static <T> List<List<T>> parts(List<T> all) {
-        return IntStream.iterate(0, from -> from < all.size(), from -> from + PART_SIZE)
-                .mapToObj(from -> all.subList(from, Math.min(all.size(), from + PART_SIZE)))
+    static <T> List<List<T>> partition(List<T> items) {
+        return IntStream.iterate(0, from -> from < items.size(), from -> from + CHUNK_SIZE)
+                .mapToObj(from -> items.subList(from, Math.min(items.size(), from + CHUNK_SIZE)))
                 .toList();
     }
 
@@ -84,16 +84,16 @@ record JournalChanges(JournalTables tables, Duration retention) {
             Dialect dialect = statements.dialect;
             String closed =
                     "state = 'CLOSED', owner = '', problem = '', arguments = '', due_at = " + dialect.now() + " + ?";
-            long kept = Sql.micros(retention);
+            long retentionMicros = Sql.micros(retention);
             update(statements, new Sql("has_rollback = 0"), ids(changes, Change.Kind.UNDONE, Intent::isRoot));
             update(
                     statements,
                     new Sql("has_rollback = 0, call_id = id"),
                     ids(changes, Change.Kind.UNDONE, step -> !step.isRoot()));
-            update(statements, new Sql(closed, kept), ids(changes, Change.Kind.KEEP, step -> true));
+            update(statements, new Sql(closed, retentionMicros), ids(changes, Change.Kind.KEEP, step -> true));
             update(
                     statements,
-                    new Sql(closed + ", call_id = id", kept),
+                    new Sql(closed + ", call_id = id", retentionMicros),
                     ids(changes, Change.Kind.KEEP_WITHOUT_ID, step -> true));
             deleteSteps(statements, ids(changes, Change.Kind.DELETE, step -> true));
             delete(
@@ -108,9 +108,9 @@ record JournalChanges(JournalTables tables, Duration retention) {
         });
     }
 
-    private static List<String> ids(List<Change> changes, Change.Kind kind, Predicate<Intent> which) {
+    private static List<String> ids(List<Change> changes, Change.Kind kind, Predicate<Intent> filter) {
         return changes.stream()
-                .filter(change -> change.kind() == kind && which.test(change.step()))
+                .filter(change -> change.kind() == kind && filter.test(change.step()))
                 .map(change -> change.step().id())
                 .sorted()
                 .toList();
@@ -118,11 +118,11 @@ record JournalChanges(JournalTables tables, Duration retention) {
 
     private void update(Statements statements, Sql assignments, List<String> ids) {
         Dialect dialect = statements.dialect;
-        parts(ids)
-                .forEach(part -> statements.execute(new Sql("update " + dialect.byId(tables.step) + " set ")
+        partition(ids)
+                .forEach(chunk -> statements.execute(new Sql("update " + dialect.byId(tables.step) + " set ")
                         .add(assignments)
                         .add(" where ")
-                        .add(dialect.in("id", part))));
+                        .add(dialect.in("id", chunk))));
     }
 
     private void deleteSteps(Statements statements, List<String> ids) {
@@ -131,7 +131,7 @@ record JournalChanges(JournalTables tables, Duration retention) {
     }
 
     private static void delete(Statements statements, String table, List<String> ids) {
-        parts(ids).forEach(part -> statements.execute(DurableTables.delete(statements.dialect, table, part)));
+        partition(ids).forEach(chunk -> statements.execute(DurableTables.delete(statements.dialect, table, chunk)));
     }
 
     /** Deletes expired rows, and returns whether more may remain. */
@@ -144,13 +144,13 @@ record JournalChanges(JournalTables tables, Duration retention) {
                                         + " where scope_id = ? and state = 'CLOSED' and due_at < ",
                                 scope)
                         .add(dialect.statementTime())
-                        .add(" order by scope_id, state, due_at limit " + PART_SIZE),
+                        .add(" order by scope_id, state, due_at limit " + CHUNK_SIZE),
                 DurableTables::text);
         List<String> owners = tables.query(
                 Purpose.OTHER,
                 dialect -> new Sql(
                         "select id from " + tables.owner + " where expires_at < " + dialect.now() + " - ? limit "
-                                + PART_SIZE,
+                                + CHUNK_SIZE,
                         Sql.micros(Duration.ofHours(1))),
                 DurableTables::text);
         if (!expired.isEmpty() || !owners.isEmpty()) {
@@ -160,6 +160,6 @@ record JournalChanges(JournalTables tables, Duration retention) {
                 return true;
             });
         }
-        return expired.size() == PART_SIZE;
+        return expired.size() == CHUNK_SIZE;
     }
 }

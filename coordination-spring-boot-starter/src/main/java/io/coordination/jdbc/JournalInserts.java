@@ -24,16 +24,16 @@ import org.springframework.jdbc.core.JdbcTemplate;
 record JournalInserts(JournalTables tables) {
 
     /** An intent with the process that runs it. */
-    record Owned(Intent intent, String owner) {}
+    record OwnedIntent(Intent intent, String owner) {}
 
     /** Inserts the intents, and returns a function that maps each intent to the step that holds its operation id. */
-    Function<Owned, String> begin(List<Owned> batch) {
+    Function<OwnedIntent, String> begin(List<OwnedIntent> batch) {
         JournalRows rows = tables.rows;
         Function<Statements, Map<String, String>> body = statements -> {
             // Use the same order on all instances, so that two batches cannot deadlock
             Map<String, List<Object>> steps = new TreeMap<>();
             batch.forEach(
-                    each -> steps.putIfAbsent(rows.callId(each.intent()), rows.ofStep(each.intent(), each.owner())));
+                    each -> steps.putIfAbsent(rows.callId(each.intent()), rows.stepValues(each.intent(), each.owner())));
             Map<String, String> holders = insert(
                     statements,
                     tables.step + " (" + JournalRows.STEP_COLUMNS + ")",
@@ -58,14 +58,14 @@ record JournalInserts(JournalTables tables) {
                 (row, index) -> Map.entry(row.getString(1), row.getString(2))));
     }
 
-    private void insertLocks(Statements statements, List<Owned> batch, Map<String, String> holders) {
+    private void insertLocks(Statements statements, List<OwnedIntent> batch, Map<String, String> holders) {
         List<List<Object>> locks = batch.stream()
-                .map(Owned::intent)
+                .map(OwnedIntent::intent)
                 .filter(step -> !step.locks().isEmpty() && step.id().equals(holders.get(tables.rows.callId(step))))
-                .flatMap(step -> step.locks().stream().map(lock -> tables.rows.ofLock(step, lock)))
+                .flatMap(step -> step.locks().stream().map(lock -> tables.rows.lockValues(step, lock)))
                 .toList();
         try {
-            for (List<List<Object>> part : JournalChanges.parts(locks)) {
+            for (List<List<Object>> part : JournalChanges.partition(locks)) {
                 statements.execute(JournalTables.insert(
                         statements.dialect, tables.lock + " (id, scope_id, lock_id, root_id, lock_name)", part));
             }
@@ -79,10 +79,10 @@ record JournalInserts(JournalTables tables) {
 
     /** Inserts the end records, and returns a function that maps each of them to the record stored for its step. */
     Function<End, End> end(Purpose purpose, List<End> batch) {
-        Map<String, End> given = new TreeMap<>();
-        batch.forEach(end -> given.putIfAbsent(end.stepId(), end));
+        Map<String, End> endsByStepId = new TreeMap<>();
+        batch.forEach(end -> endsByStepId.putIfAbsent(end.stepId(), end));
         Map<String, List<Object>> rows = new TreeMap<>();
-        given.forEach((id, end) -> rows.put(id, JournalRows.ofEnd(end)));
+        endsByStepId.forEach((id, end) -> rows.put(id, JournalRows.endValues(end)));
         Map<String, End> stored = tables.separately(
                 purpose,
                 Commit.DURABLE,
@@ -90,8 +90,8 @@ record JournalInserts(JournalTables tables) {
                         statements,
                         endTable(),
                         rows,
-                        id -> Objects.requireNonNull(given.get(id)),
-                        () -> ends(statements, List.copyOf(given.keySet()))));
+                        id -> Objects.requireNonNull(endsByStepId.get(id)),
+                        () -> ends(statements, List.copyOf(endsByStepId.keySet()))));
         return end -> Objects.requireNonNull(stored.get(end.stepId()));
     }
 
@@ -122,7 +122,7 @@ record JournalInserts(JournalTables tables) {
     /** Inserts the end record in the given transaction. Returns false if the step already has one. */
     boolean endIn(JdbcTemplate transaction, End end) {
         try {
-            Sql insert = insertOf(end).add(Dialect.of(transaction).unlessPresent());
+            Sql insert = insertOf(end).add(Dialect.of(transaction).ignoreDuplicateClause());
             return transaction.update(insert.text(), insert.values()) == 1;
         } catch (DuplicateKeyException present) {
             return false;
@@ -133,7 +133,7 @@ record JournalInserts(JournalTables tables) {
     Sql insertOf(End end) {
         return new Sql(
                 "insert into " + endTable() + " values (?, ?, ?, ?)",
-                JournalRows.ofEnd(end).toArray());
+                JournalRows.endValues(end).toArray());
     }
 
     private String endTable() {
@@ -149,14 +149,14 @@ record JournalInserts(JournalTables tables) {
             Statements statements,
             String into,
             Map<String, List<Object>> rows,
-            Function<String, V> own,
+            Function<String, V> insertedValue,
             Supplier<Map<String, V>> stored) {
         Map<String, List<Object>> missing = new TreeMap<>(rows);
         Map<String, V> values = new HashMap<>();
         // A conflicting row may be deleted before it can be read
         for (int round = 0; round < 5 && !missing.isEmpty(); round++) {
-            if (insertsAll(statements, into, List.copyOf(missing.values()))) {
-                missing.keySet().forEach(key -> values.put(key, own.apply(key)));
+            if (tryInsertAll(statements, into, List.copyOf(missing.values()))) {
+                missing.keySet().forEach(key -> values.put(key, insertedValue.apply(key)));
                 return values;
             }
             values.putAll(stored.get());
@@ -169,12 +169,12 @@ record JournalInserts(JournalTables tables) {
         return values;
     }
 
-    private static boolean insertsAll(Statements statements, String into, List<List<Object>> rows) {
+    private static boolean tryInsertAll(Statements statements, String into, List<List<Object>> rows) {
         try {
             AtomicInteger inserted = statements.count(JournalTables.insert(statements.dialect, into, rows));
             statements.send();
             return inserted.get() == rows.size();
-        } catch (DuplicateKeyException someArePresent) {
+        } catch (DuplicateKeyException duplicate) {
             return false;
         }
     }

@@ -67,14 +67,14 @@ record JournalQueries(JournalTables tables) {
                 JournalRows::step);
     }
 
-    Function<Collection<Resource>, List<String>> attemptsUnder(List<Collection<Resource>> batch) {
+    Function<Collection<Resource>, List<String>> attemptsHoldingLocks(List<Collection<Resource>> batch) {
         List<String> lockIds = batch.stream()
                 .flatMap(Collection::stream)
                 .map(tables.rows::lockId)
                 .distinct()
                 .toList();
         Map<String, List<String>> roots = new HashMap<>();
-        for (List<String> part : JournalChanges.parts(lockIds)) {
+        for (List<String> part : JournalChanges.partition(lockIds)) {
             tables.query(
                             Purpose.RENEWAL,
                             dialect -> new Sql(

@@ -34,7 +34,7 @@ final class JournalRows {
 
     private static final String PARTIAL = "PARTIAL";
     private static final String ABORT = "ABORT";
-    private static final int LONGEST_PROBLEM = 2_000;
+    private static final int MAX_PROBLEM_LENGTH = 2_000;
     private static final Pattern TO_ESCAPE = Pattern.compile("[^ -\\[\\]-~]");
     private static final Pattern ESCAPED = Pattern.compile("\\\\u([0-9a-f]{4})");
 
@@ -68,7 +68,7 @@ final class JournalRows {
         return TableFormat.digest(List.of(scope, escape(first), escape(second))).substring(0, 32);
     }
 
-    List<Object> ofStep(Intent step, String owner) {
+    List<Object> stepValues(Intent step, String owner) {
         return List.of(
                 step.id(),
                 callId(step),
@@ -94,7 +94,7 @@ final class JournalRows {
                 step.arguments());
     }
 
-    List<Object> ofLock(Intent step, Resource lock) {
+    List<Object> lockValues(Intent step, Resource lock) {
         return List.of(
                 lockRowId(step, lock),
                 scope,
@@ -104,7 +104,7 @@ final class JournalRows {
     }
 
     /** Excluded steps are stored by their positions. */
-    static List<Object> ofEnd(End end) {
+    static List<Object> endValues(End end) {
         int prefix = Intent.attemptOf(end.stepId()).length();
         return List.of(
                 end.stepId(),
@@ -164,15 +164,15 @@ final class JournalRows {
     }
 
     static String problem(String text) {
-        String escaped = escape(text.substring(0, Math.min(text.length(), LONGEST_PROBLEM)));
-        return escaped.substring(0, Math.min(escaped.length(), LONGEST_PROBLEM));
+        String escaped = escape(text.substring(0, Math.min(text.length(), MAX_PROBLEM_LENGTH)));
+        return escaped.substring(0, Math.min(escaped.length(), MAX_PROBLEM_LENGTH));
     }
 
     /** Replaces backslashes and all characters outside printable ASCII with Java-style Unicode escapes. */
     private static String escape(String text) {
         return TO_ESCAPE
                 .matcher(text)
-                .replaceAll(found -> found.group()
+                .replaceAll(match -> match.group()
                         .chars()
                         .mapToObj(unit -> "\\\\u" + HexFormat.of().toHexDigits((char) unit))
                         .collect(Collectors.joining()));
@@ -180,7 +180,7 @@ final class JournalRows {
 
     static String unescape(String text) {
         return ESCAPED.matcher(text)
-                .replaceAll(found ->
-                        Matcher.quoteReplacement(String.valueOf((char) HexFormat.fromHexDigits(found.group(1)))));
+                .replaceAll(match ->
+                        Matcher.quoteReplacement(String.valueOf((char) HexFormat.fromHexDigits(match.group(1)))));
     }
 }

@@ -22,8 +22,8 @@ final class JournalTables {
     final String owner;
     final JournalRows rows;
 
-    private final FeatureTables all;
-    private final OwnConnections own;
+    private final FeatureTables featureTables;
+    private final OwnConnections ownConnections;
 
     JournalTables(JournalTable table, String node, DataSource connections) {
         step = table.name();
@@ -31,8 +31,8 @@ final class JournalTables {
         lock = step + "_lock";
         owner = step + "_owner";
         rows = new JournalRows(table.application(), node);
-        all = FeatureTables.of(table);
-        own = new OwnConnections(connections, TIMEOUT, all);
+        featureTables = FeatureTables.of(table);
+        ownConnections = new OwnConnections(connections, TIMEOUT, featureTables);
     }
 
     /**
@@ -40,7 +40,7 @@ final class JournalTables {
      * deadlock.
      */
     <T> T separately(Purpose purpose, Commit commit, Function<Statements, T> body) {
-        return own.run(purpose, jdbc -> Statements.separately(jdbc, commit, body));
+        return ownConnections.run(purpose, jdbc -> Statements.separately(jdbc, commit, body));
     }
 
     /** Runs a transaction without gap locks, which would block operations that insert their end records. */
@@ -48,7 +48,7 @@ final class JournalTables {
         Function<Dialect, List<String>> begin =
                 dialect -> Stream.concat(dialect.beginBulk().stream(), dialect.settings(commit).stream())
                         .toList();
-        return own.run(purpose, jdbc -> Statements.inTransaction(jdbc, begin, body));
+        return ownConnections.run(purpose, jdbc -> Statements.inTransaction(jdbc, begin, body));
     }
 
     <T> List<T> query(Purpose purpose, Function<Dialect, Sql> sql, RowMapper<T> mapper) {
@@ -59,7 +59,7 @@ final class JournalTables {
     /** Throws {@link IllegalStateException} if a table is missing, or the database is not supported. */
     void check() {
         try {
-            boolean unused = own.run(jdbc -> {
+            boolean unused = ownConnections.run(jdbc -> {
                 Dialect dialect = Dialect.of(jdbc);
                 if (dialect instanceof OtherDialect other) {
                     throw new IllegalStateException(
@@ -72,11 +72,11 @@ final class JournalTables {
                 return true;
             });
         } catch (DataAccessException failure) {
-            throw all.refusal(failure, "durable operations cannot run: ");
+            throw featureTables.translateFailure(failure, "durable operations cannot run: ");
         }
     }
 
-    static Sql insert(Dialect dialect, String into, List<List<Object>> rows) {
-        return new Sql("insert into " + into + " ").add(dialect.rows(rows)).add(dialect.unlessPresent());
+    static Sql insert(Dialect dialect, String target, List<List<Object>> rows) {
+        return new Sql("insert into " + target + " ").add(dialect.rows(rows)).add(dialect.ignoreDuplicateClause());
     }
 }

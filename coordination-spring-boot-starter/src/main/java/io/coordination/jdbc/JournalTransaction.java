@@ -20,7 +20,7 @@ final class JournalTransaction implements Journal.Transaction, TransactionSynchr
     private final boolean canWrite;
     private final Outcome outcome = Outcome.watch();
     private Runnable check = () -> {};
-    private volatile boolean isOver;
+    private volatile boolean isCompleting;
 
     private JournalTransaction(
             CallersTransaction transaction, JournalInserts inserts, @Nullable CommitPipeline pipeline) {
@@ -63,18 +63,18 @@ final class JournalTransaction implements Journal.Transaction, TransactionSynchr
     }
 
     @Override
-    public boolean endWithCommit(End end, Consumer<Commit> sent) {
+    public boolean endWithCommit(End end, Consumer<Commit> onSent) {
         return pipeline != null
                 && pipeline.sendWithCommit(transaction, inserts.insertOf(end), commit -> {
-                    Commit answer = Commit.UNANSWERED;
+                    Commit result = Commit.UNANSWERED;
                     try {
                         commit.run();
-                        answer = Commit.CONFIRMED;
+                        result = Commit.CONFIRMED;
                     } catch (DataAccessException failure) {
-                        answer = SqlErrors.isAnswer(failure) ? Commit.REFUSED : Commit.UNANSWERED;
+                        result = SqlErrors.isServerResponse(failure) ? Commit.REFUSED : Commit.UNANSWERED;
                         throw failure;
                     } finally {
-                        sent.accept(answer);
+                        onSent.accept(result);
                     }
                 });
     }
@@ -94,21 +94,21 @@ final class JournalTransaction implements Journal.Transaction, TransactionSynchr
      */
     @Override
     public void beforeCompletion() {
-        isOver = true;
+        isCompleting = true;
     }
 
     @Override
-    public boolean isOver() {
-        return isOver;
+    public boolean isCompleting() {
+        return isCompleting;
     }
 
     @Override
     public boolean isCommitted() {
-        return outcome.isCommitted() && !outcome.isUndone();
+        return outcome.isCommitted() && !outcome.isRolledBackToSavepoint();
     }
 
     @Override
     public boolean isRolledBackToSavepoint() {
-        return outcome.isUndone();
+        return outcome.isRolledBackToSavepoint();
     }
 }

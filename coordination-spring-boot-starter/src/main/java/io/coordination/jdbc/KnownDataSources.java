@@ -39,7 +39,7 @@ final class KnownDataSources {
     private KnownDataSources() {}
 
     /** Unwraps a proxy that would return the connection of the caller's transaction. */
-    static DataSource outsideOfTransactions(DataSource dataSource) {
+    static DataSource unwrapTransactionAwareProxy(DataSource dataSource) {
         return dataSource instanceof TransactionAwareDataSourceProxy proxy
                 ? Objects.requireNonNull(proxy.getTargetDataSource())
                 : dataSource;
@@ -57,7 +57,7 @@ final class KnownDataSources {
                     return reader.apply(layer);
                 }
             }
-            layer = inside(layer);
+            layer = unwrap(layer);
         }
         return null;
     }
@@ -74,11 +74,11 @@ final class KnownDataSources {
         return Objects.equals(
                         state.getPropertyValue("hikariPoolMXBean.activeConnections"),
                         state.getPropertyValue("maximumPoolSize"))
-                ? text(state, "poolName")
+                ? stringProperty(state, "poolName")
                 : null;
     }
 
-    private static @Nullable DataSource inside(DataSource wrapper) throws Exception {
+    private static @Nullable DataSource unwrap(DataSource wrapper) throws Exception {
         if (wrapper instanceof Advised proxy) {
             // This also resolves the current target of a bean that is refreshed with new credentials
             return (DataSource) proxy.getTargetSource().getTarget();
@@ -111,9 +111,9 @@ final class KnownDataSources {
                 ? null
                 : new ConnectionRecipe(
                         driver,
-                        text(settings, "defaultCatalog"),
+                        stringProperty(settings, "defaultCatalog"),
                         null,
-                        Stream.ofNullable(text(settings, "initSQL")).toList());
+                        Stream.ofNullable(stringProperty(settings, "initSQL")).toList());
     }
 
     private static @Nullable ConnectionRecipe dbcp(DataSource pool) {
@@ -124,7 +124,7 @@ final class KnownDataSources {
         return driver == null
                 ? null
                 : new ConnectionRecipe(
-                        driver, text(settings, "defaultCatalog"), text(settings, "defaultSchema"), initSql(settings));
+                        driver, stringProperty(settings, "defaultCatalog"), stringProperty(settings, "defaultSchema"), initSql(settings));
     }
 
     private static @Nullable ConnectionRecipe druid(DataSource pool) {
@@ -133,7 +133,7 @@ final class KnownDataSources {
                 driver(settings, "url", "driverClassName", "username", settings.getPropertyValue("connectProperties"));
         return driver == null
                 ? null
-                : new ConnectionRecipe(driver, text(settings, "defaultCatalog"), null, initSql(settings));
+                : new ConnectionRecipe(driver, stringProperty(settings, "defaultCatalog"), null, initSql(settings));
     }
 
     private static @Nullable ConnectionRecipe c3p0(DataSource pool) {
@@ -146,24 +146,24 @@ final class KnownDataSources {
     /** The string arguments are the names of the pool's properties. */
     private static @Nullable SqlCall<Connection> driver(
             PropertyAccessor settings, String url, String driverClass, String user, @Nullable Object properties) {
-        String address = text(settings, url);
-        return address == null
+        String jdbcUrl = stringProperty(settings, url);
+        return jdbcUrl == null
                 ? null
                 : ConnectionRecipe.opener(
-                        address,
-                        text(settings, driverClass),
-                        properties instanceof Map<?, ?> given ? given : Map.of(),
-                        text(settings, user),
-                        text(settings, "password"));
+                        jdbcUrl,
+                        stringProperty(settings, driverClass),
+                        properties instanceof Map<?, ?> map ? map : Map.of(),
+                        stringProperty(settings, user),
+                        stringProperty(settings, "password"));
     }
 
-    private static @Nullable String text(PropertyAccessor settings, String property) {
+    private static @Nullable String stringProperty(PropertyAccessor settings, String property) {
         return (String) settings.getPropertyValue(property);
     }
 
     private static List<String> initSql(PropertyAccessor settings) {
-        return settings.getPropertyValue("connectionInitSqls") instanceof Collection<?> all
-                ? all.stream().map(String::valueOf).toList()
+        return settings.getPropertyValue("connectionInitSqls") instanceof Collection<?> statements
+                ? statements.stream().map(String::valueOf).toList()
                 : List.of();
     }
 }

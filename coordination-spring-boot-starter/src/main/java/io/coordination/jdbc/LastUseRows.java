@@ -29,7 +29,7 @@ final class LastUseRows {
     private static final String RECEIVER = "coordination-last-use";
     private static final int SCOPE_DIGITS = 23;
     private static final int ROW_DIGITS = 39;
-    private static final int PAGE = 200;
+    private static final int PAGE_SIZE = 200;
 
     /** The kinds of senders. The constant names are persisted. */
     enum Kind {
@@ -124,7 +124,7 @@ final class LastUseRows {
         });
     }
 
-    void forEachOf(String receiver, Consumer<LastUse> action) {
+    void forEachOfReceiver(String receiver, Consumer<LastUse> action) {
         forEach(new Sql("r.receiver = ?", receiver), action);
     }
 
@@ -143,14 +143,14 @@ final class LastUseRows {
                             after,
                             scope + 9)
                     .add(condition)
-                    .add(" order by u.id limit " + PAGE);
+                    .add(" order by u.id limit " + PAGE_SIZE);
             List<LastUse> page =
                     inbox.runOutside(jdbc -> jdbc.query(select.text(), (row, index) -> read(row), select.values()));
             page.forEach(action);
-            if (page.size() < PAGE) {
+            if (page.size() < PAGE_SIZE) {
                 return;
             }
-            after = page.get(PAGE - 1).id();
+            after = page.get(PAGE_SIZE - 1).id();
         }
     }
 

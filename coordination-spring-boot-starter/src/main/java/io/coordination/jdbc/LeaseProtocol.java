@@ -36,7 +36,7 @@ final class LeaseProtocol {
     private final LockRows rows;
     private final WaiterRows waiters;
     private final boolean wakesAll;
-    private final BooleanSupplier hearsOfWaiters;
+    private final BooleanSupplier isNotifiedOfWaiters;
 
     /** The tickets of this store that may have a row in a queue. */
     private final Set<Waiter> queued = ConcurrentHashMap.newKeySet();
@@ -46,14 +46,14 @@ final class LeaseProtocol {
      * only once. Otherwise, an outsider could test a guessed key by sending a wake-up for it and watching for the
      * notification triggered by the rejected attempt.
      */
-    private final Map<Waiter, String> toldHolders = new ConcurrentHashMap<>();
+    private final Map<Waiter, String> notifiedHolders = new ConcurrentHashMap<>();
 
     /** @param wakeUps null if wake-ups are not available */
     LeaseProtocol(LockRows rows, @Nullable SharedWakeUps wakeUps) {
         this.rows = rows;
         this.waiters = new WaiterRows(rows);
         this.wakesAll = wakeUps != null && wakeUps.reachesAll();
-        this.hearsOfWaiters = () -> wakeUps != null && wakeUps.reachesAll() && wakeUps.isReceiving();
+        this.isNotifiedOfWaiters = () -> wakeUps != null && wakeUps.reachesAll() && wakeUps.isReceiving();
     }
 
     LockRows rows() {
@@ -63,7 +63,7 @@ final class LeaseProtocol {
     List<AcquireAnswer> acquire(JdbcOperations jdbc, List<LeaseRequest> requests, Set<WakeUp> wakeUps) {
         List<Claim> claims = requests.stream().map(rows::claim).toList();
         Map<String, LeaseRow> taken = rows.take(jdbc, claims);
-        List<AcquireAnswer> answers = new ArrayList<>();
+        List<AcquireAnswer> responses = new ArrayList<>();
         List<Waiter> joining = new ArrayList<>();
         List<Waiter> served = new ArrayList<>();
         List<LeaseRow> untrusted = new ArrayList<>();
@@ -77,8 +77,8 @@ final class LeaseProtocol {
             }
             Waiter waiter = new Waiter(claim.id(), request.ticket());
             if (row.owner().equals(claim.owner())) {
-                answers.add(granted(request, row));
-                toldHolders.remove(waiter);
+                responses.add(granted(request, row));
+                notifiedHolders.remove(waiter);
                 if (queued.contains(waiter)) {
                     served.add(waiter);
                 }
@@ -88,10 +88,10 @@ final class LeaseProtocol {
                             SharedWakeUps.EVERYBODY, request.resource(), row.othersWait() == LeaseRow.UNLISTED));
                 }
             } else {
-                answers.add(busy(row));
+                responses.add(busy(row));
                 if (!row.next().equals(claim.owner())) {
                     joining.add(waiter);
-                } else if (wakesAll && row.isHeld() && !row.owner().equals(toldHolders.put(waiter, row.owner()))) {
+                } else if (wakesAll && row.isHeld() && !row.owner().equals(notifiedHolders.put(waiter, row.owner()))) {
                     wakeUps.add(new WakeUp(
                             LeaseRow.process(row.owner()), request.resource(), !LeaseRow.decrypts(row.owner())));
                 }
@@ -99,13 +99,13 @@ final class LeaseProtocol {
         }
         join(jdbc, joining);
         leave(jdbc, served);
-        beginQueuesAnew(jdbc, untrusted);
-        return answers;
+        resetQueues(jdbc, untrusted);
+        return responses;
     }
 
     AcquireAnswer.@Nullable Granted reacquire(JdbcOperations jdbc, Ticket released, LeaseRequest request) {
         Claim claim = rows.claim(request);
-        LeaseRow row = rows.retake(jdbc, released, claim)
+        LeaseRow row = rows.reacquire(jdbc, released, claim)
                 ? rows.read(jdbc, List.of(claim.id())).get(claim.id())
                 : null;
         return row != null && row.owner().equals(claim.owner()) ? granted(request, row) : null;
@@ -117,15 +117,15 @@ final class LeaseProtocol {
         // Read the rows back, because some drivers do not count rows that an update leaves unchanged
         Map<String, LeaseRow> renewed =
                 rows.read(jdbc, claims.stream().map(Claim::id).toList());
-        List<RenewAnswer> answers = new ArrayList<>();
+        List<RenewAnswer> responses = new ArrayList<>();
         for (int i = 0; i < requests.size(); i++) {
             LeaseRow row = renewed.get(claims.get(i).id());
-            answers.add(
+            responses.add(
                     row != null && row.owner().equals(claims.get(i).owner())
                             ? new RenewAnswer.Renewed(requests.get(i).sentAt(), othersMayWait(row))
                             : new RenewAnswer.NotHeld());
         }
-        return answers;
+        return responses;
     }
 
     List<ReleaseAnswer> release(JdbcOperations jdbc, List<LeaseRelease> releases, Set<WakeUp> wakeUps) {
@@ -133,7 +133,7 @@ final class LeaseProtocol {
         releases.forEach(release -> byId.put(rows.id(release.resource()), release));
         List<Waiter> withdrawn = new ArrayList<>();
         byId.forEach((id, release) -> withdrawn.add(new Waiter(id, release.ticket())));
-        withdrawn.forEach(toldHolders::remove);
+        withdrawn.forEach(notifiedHolders::remove);
         withdrawn.removeIf(waiter -> !queued.remove(waiter));
         if (!withdrawn.isEmpty()) {
             // If this fails, the waiters are treated as dead
@@ -141,9 +141,9 @@ final class LeaseProtocol {
             rows.markQueuesChanged(jdbc, withdrawn.stream().map(Waiter::lock).toList());
         }
         List<String> tickets = byId.values().stream()
-                .map(release -> rows.text(release.ticket()))
+                .map(release -> rows.encode(release.ticket()))
                 .toList();
-        boolean isDone = rows.releaseUnwanted(jdbc, List.copyOf(byId.keySet()), tickets) == releases.size();
+        boolean isDone = rows.releaseUncontended(jdbc, List.copyOf(byId.keySet()), tickets) == releases.size();
         for (int attempt = 0; !isDone; attempt++) {
             if (attempt == HAND_OVER_ATTEMPTS) {
                 throw new ConcurrencyFailureException(
@@ -156,23 +156,23 @@ final class LeaseProtocol {
 
     /** Returns false if a row changed between the read and the write. */
     private boolean handOver(JdbcOperations jdbc, Map<String, LeaseRelease> byId, Set<WakeUp> wakeUps) {
-        Map<LeaseRow, LeaseRelease> open = new HashMap<>();
+        Map<LeaseRow, LeaseRelease> pending = new HashMap<>();
         for (LeaseRow row : rows.read(jdbc, List.copyOf(byId.keySet())).values()) {
             LeaseRelease release = Objects.requireNonNull(byId.get(row.id()));
-            String ticket = rows.text(release.ticket());
+            String ticket = rows.encode(release.ticket());
             if (row.owner().equals(ticket) || row.next().equals(ticket)) {
-                open.put(row, release);
+                pending.put(row, release);
             }
         }
         Function<String, List<String>> queues = waiters.queues(
                 jdbc,
-                open.keySet().stream()
+                pending.keySet().stream()
                         .filter(row -> row.othersWait() != 0)
                         .map(LeaseRow::id)
                         .toList());
         List<HandOver> handOvers = new ArrayList<>();
-        open.forEach((row, release) -> {
-            HandOver handOver = HandOver.of(row, rows.text(release.ticket()), queues.apply(row.id()));
+        pending.forEach((row, release) -> {
+            HandOver handOver = HandOver.of(row, rows.encode(release.ticket()), queues.apply(row.id()));
             handOvers.add(handOver);
             String woken = handOver.wakes();
             if (woken != null) {
@@ -197,15 +197,15 @@ final class LeaseProtocol {
     }
 
     /** Clears the queues to drop all dead waiters. Live waiters are woken and rejoin with their original tickets. */
-    private void beginQueuesAnew(JdbcOperations jdbc, List<LeaseRow> locks) {
+    private void resetQueues(JdbcOperations jdbc, List<LeaseRow> locks) {
         if (!locks.isEmpty()) {
             waiters.clear(jdbc, locks.stream().map(LeaseRow::id).toList());
-            rows.forgetWaiters(jdbc, locks);
+            rows.clearWaiterFlags(jdbc, locks);
         }
     }
 
     AcquireAnswer.Granted grantedWithoutWaiters(LeaseRequest request, long tokenBase) {
-        return new AcquireAnswer.Granted(tokenBase, request.sentAt(), !hearsOfWaiters.getAsBoolean());
+        return new AcquireAnswer.Granted(tokenBase, request.sentAt(), !isNotifiedOfWaiters.getAsBoolean());
     }
 
     private AcquireAnswer.Granted granted(LeaseRequest request, LeaseRow row) {
@@ -214,7 +214,7 @@ final class LeaseProtocol {
 
     /** Without wake-ups, the holder is not notified of waiters that arrive later. */
     private boolean othersMayWait(LeaseRow row) {
-        return !hearsOfWaiters.getAsBoolean() || row.hasWaiters();
+        return !isNotifiedOfWaiters.getAsBoolean() || row.hasWaiters();
     }
 
     private AcquireAnswer.Busy busy(LeaseRow row) {

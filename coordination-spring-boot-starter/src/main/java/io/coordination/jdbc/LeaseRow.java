@@ -21,7 +21,7 @@ import java.time.temporal.ChronoUnit;
 record LeaseRow(String id, String owner, String thread, long tokenBase, long remaining, String next, int othersWait) {
 
     /** How long a free lock stays reserved for the next ticket, in microseconds. */
-    static final long RESERVATION = 250_000;
+    static final long RESERVATION_MICROS = 250_000;
 
     /**
      * An instance running release 0.1 or 0.2 is waiting without a queue entry, so all waiters must be woken. Those
@@ -90,18 +90,18 @@ record LeaseRow(String id, String owner, String thread, long tokenBase, long rem
 
     /** Whether a ticket that is not queued would be granted the lease. */
     boolean isAvailableTo(String ticket) {
-        return owner.equals(ticket) || remaining + (hasWaiters() ? RESERVATION : 0) <= 0;
+        return owner.equals(ticket) || remaining + (hasWaiters() ? RESERVATION_MICROS : 0) <= 0;
     }
 
     AcquireAnswer.Busy busy() {
         // A free lock is reserved for the next ticket
-        long micros = isHeld() ? remaining : remaining + RESERVATION;
-        Duration askAgain = Duration.of(Math.max(0, micros), ChronoUnit.MICROS);
+        long micros = isHeld() ? remaining : remaining + RESERVATION_MICROS;
+        Duration retryAfter = Duration.of(Math.max(0, micros), ChronoUnit.MICROS);
         return isHeld()
                 ? new AcquireAnswer.Busy(
-                        askAgain,
+                        retryAfter,
                         process(owner) + " (" + thread + ")",
                         LockStatus.Elsewhere.read(process(owner), tokenBase))
-                : new AcquireAnswer.Busy(askAgain, null);
+                : new AcquireAnswer.Busy(retryAfter, null);
     }
 }

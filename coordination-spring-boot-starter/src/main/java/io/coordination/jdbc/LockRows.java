@@ -56,7 +56,7 @@ final class LockRows {
     }
 
     /** Encodes a ticket of this process as it is stored in the rows. */
-    String text(Ticket ticket) {
+    String encode(Ticket ticket) {
         return ticket.owner() + "@" + ticketMark + ticket.micros();
     }
 
@@ -64,11 +64,11 @@ final class LockRows {
         Resource resource = request.resource();
         return new Claim(
                 id(resource),
-                format.fit(resource.name()),
-                format.fit(resource.key()),
-                text(request.ticket()),
+                format.replaceUnsupportedCharacters(resource.name()),
+                format.replaceUnsupportedCharacters(resource.key()),
+                encode(request.ticket()),
                 request.ticket().micros(),
-                format.fit(printable(request.holder().thread())),
+                format.replaceUnsupportedCharacters(sanitizeThreadName(request.holder().thread())),
                 Sql.micros(request.lease()));
     }
 
@@ -92,14 +92,14 @@ final class LockRows {
         return new PermitClaim(
                 first,
                 claim(search.only(first.withNumber(0))),
-                format.beginningOfId(first.lock().name()));
+                format.digestInputPrefix(first.lock().name()));
     }
 
     /**
      * Transfers a lease to another ticket of the same process. Succeeds only if the released ticket held the lease and
      * no other ticket was waiting.
      */
-    boolean retake(JdbcOperations jdbc, Ticket released, Claim claim) {
+    boolean reacquire(JdbcOperations jdbc, Ticket released, Claim claim) {
         Sql update = new Sql(
                 update() + "owner = ?, ticket = ?, thread = ?, lease_until = " + now
                         + " + ?, token_base = greatest(token_base + 1, " + now
@@ -109,7 +109,7 @@ final class LockRows {
                 claim.thread(),
                 claim.lease(),
                 claim.id(),
-                text(released));
+                encode(released));
         return dialect.update(jdbc, update, Commit.DURABLE) == 1;
     }
 
@@ -118,16 +118,16 @@ final class LockRows {
         // Keyed by lock and ticket, because one ticket may hold several permits, each with its own minimum hold time
         Map<String, Long> leases =
                 claims.stream().collect(Collectors.toMap(claim -> claim.id() + claim.owner(), Claim::lease, Math::max));
-        long usual = leases.values().iterator().next();
-        leases.values().removeIf(lease -> lease == usual);
+        long defaultLease = leases.values().iterator().next();
+        leases.values().removeIf(lease -> lease == defaultLease);
         Sql length = leases.isEmpty()
-                ? new Sql("?", usual)
+                ? new Sql("?", defaultLease)
                 : new Sql("case concat(id, owner) ")
                         .addEach(
                                 leases.entrySet(),
                                 " ",
                                 other -> new Sql("when ? then " + other.getValue(), other.getKey()))
-                        .add(" else " + usual + " end");
+                        .add(" else " + defaultLease + " end");
         Sql update = new Sql(update() + "lease_until = greatest(lease_until, " + now + " + ")
                 .add(length)
                 .add(")")
@@ -138,7 +138,7 @@ final class LockRows {
     }
 
     /** Releases the leases that these tickets hold and that have no waiters. Returns the number of leases released. */
-    int releaseUnwanted(JdbcOperations jdbc, List<String> ids, List<String> tickets) {
+    int releaseUncontended(JdbcOperations jdbc, List<String> ids, List<String> tickets) {
         Sql update = new Sql(update() + "owner = '', lease_until = " + now)
                 .add(heldBy(ids, tickets))
                 .add(" and next_ticket = 0 and others_wait = 0");
@@ -154,35 +154,35 @@ final class LockRows {
     }
 
     /** Returns the number of rows that were unchanged since they were read. Only the holder ever shortens a lease. */
-    int handOver(JdbcOperations jdbc, List<HandOver> all) {
+    int handOver(JdbcOperations jdbc, List<HandOver> handOvers) {
         Sql update = new Sql(update())
                 .add(assign(
                         "lease_until",
-                        all,
-                        each -> new Sql(
-                                each.isByHolder()
+                        handOvers,
+                        change -> new Sql(
+                                change.isByHolder()
                                         ? now
-                                        : each.isFree() ? "greatest(lease_until, " + now + ")" : "lease_until")))
+                                        : change.isFree() ? "greatest(lease_until, " + now + ")" : "lease_until")))
                 .add(", ")
-                .add(assign("owner", all, each -> new Sql(each.isByHolder() ? "''" : "owner")))
+                .add(assign("owner", handOvers, change -> new Sql(change.isByHolder() ? "''" : "owner")))
                 .add(", ")
-                .add(assign("next_owner", all, each -> new Sql("?", each.next())))
+                .add(assign("next_owner", handOvers, change -> new Sql("?", change.next())))
                 .add(", ")
-                .add(assign("next_ticket", all, each -> new Sql("?", LeaseRow.micros(each.next()))))
+                .add(assign("next_ticket", handOvers, change -> new Sql("?", LeaseRow.micros(change.next()))))
                 .add(", ")
-                .add(assign("others_wait", all, each -> new Sql("?", each.othersWait())))
+                .add(assign("others_wait", handOvers, change -> new Sql("?", change.othersWait())))
                 .add(" where ")
                 .add(dialect.in(
-                        "id", all.stream().map(each -> each.before().id()).toList()))
+                        "id", handOvers.stream().map(change -> change.before().id()).toList()))
                 .add(" and (")
-                .addEach(all, " or ", each -> isUnchanged(each.before()))
+                .addEach(handOvers, " or ", change -> isUnchanged(change.before()))
                 .add(")");
         return dialect.update(jdbc, update, Commit.MAY_BE_LOST);
     }
 
-    private static Sql assign(String column, List<HandOver> all, Function<HandOver, Sql> value) {
+    private static Sql assign(String column, List<HandOver> handOvers, Function<HandOver, Sql> value) {
         return new Sql(column + " = case id ")
-                .addEach(all, " ", each -> new Sql("when ? then ", each.before().id()).add(value.apply(each)))
+                .addEach(handOvers, " ", change -> new Sql("when ? then ", change.before().id()).add(value.apply(change)))
                 .add(" else " + column + " end");
     }
 
@@ -206,7 +206,7 @@ final class LockRows {
      * The caller must then wake all waiters of these locks. Skips rows that an instance running 0.1 or 0.2 has marked
      * since they were read.
      */
-    void forgetWaiters(JdbcOperations jdbc, List<LeaseRow> read) {
+    void clearWaiterFlags(JdbcOperations jdbc, List<LeaseRow> read) {
         read.stream()
                 .collect(Collectors.groupingBy(
                         LeaseRow::othersWait, Collectors.mapping(LeaseRow::id, Collectors.toList())))
@@ -222,7 +222,7 @@ final class LockRows {
         for (int from = 0; from < locks.size(); from += LeaseBatches.MAXIMUM_SIZE) {
             Map<String, Resource> byId =
                     locks.subList(from, Math.min(locks.size(), from + LeaseBatches.MAXIMUM_SIZE)).stream()
-                            .collect(Collectors.toMap(this::id, Function.identity(), (one, same) -> one));
+                            .collect(Collectors.toMap(this::id, Function.identity(), (first, duplicate) -> first));
             read(jdbc, List.copyOf(byId.keySet())).forEach((id, row) -> found.put(byId.get(id), row));
         }
         return found;
@@ -250,7 +250,7 @@ final class LockRows {
     }
 
     void delete(JdbcOperations jdbc, List<String> ids) {
-        dialect.update(jdbc, deletion(ids), Commit.MAY_BE_LOST);
+        dialect.update(jdbc, deleteStatement(ids), Commit.MAY_BE_LOST);
     }
 
     /**
@@ -265,7 +265,7 @@ final class LockRows {
     }
 
     int deleteIfUnused(JdbcOperations jdbc, List<String> ids, Duration age) {
-        return dialect.update(jdbc, deletion(ids).add(" and ").add(isUnused(age)), Commit.MAY_BE_LOST);
+        return dialect.update(jdbc, deleteStatement(ids).add(" and ").add(isUnused(age)), Commit.MAY_BE_LOST);
     }
 
     private Sql isUnused(Duration age) {
@@ -273,7 +273,7 @@ final class LockRows {
                 "lease_until < " + now + " - ? and token_base < " + now + " - ?", Sql.micros(age), Sql.micros(age));
     }
 
-    private Sql deletion(List<String> ids) {
+    private Sql deleteStatement(List<String> ids) {
         return new Sql(dialect.deleteById(table) + " where ").add(dialect.in("id", ids));
     }
 
@@ -286,7 +286,7 @@ final class LockRows {
     }
 
     /** Thread names may contain any character, including characters that databases reject. */
-    private static String printable(String thread) {
+    private static String sanitizeThreadName(String thread) {
         return thread.codePoints()
                 .limit(MAXIMUM_THREAD_NAME_LENGTH)
                 .map(c -> Character.isISOControl(c) || Character.getType(c) == Character.SURROGATE ? '?' : c)

@@ -10,7 +10,7 @@ import org.springframework.jdbc.core.JdbcOperations;
  * @param values the values of those columns
  * @param operator {@code <} or {@code <=}: the comparison that must hold between the stored number and its replacement
  */
-record Mark(String table, List<String> columns, List<Object> values, String allows) {
+record Mark(String table, List<String> columns, List<Object> values, String operator) {
 
     String column() {
         return columns.get(columns.size() - 1);
@@ -27,14 +27,14 @@ record Mark(String table, List<String> columns, List<Object> values, String allo
     }
 
     boolean update(JdbcOperations jdbc) {
-        String sql = "update " + table + " set " + column() + " = ? where id = ? and " + column() + " " + allows + " ?";
+        String sql = "update " + table + " set " + column() + " = ? where id = ? and " + column() + " " + operator + " ?";
         return jdbc.update(sql, number(), values.get(0), number()) == 1;
     }
 
     /** Returns the stored number, or an empty list if the row does not exist. */
-    List<Long> stored(JdbcOperations jdbc, String lock) {
+    List<Long> stored(JdbcOperations jdbc, String lockClause) {
         return jdbc.query(
-                "select " + column() + " from " + table + " where id = ?" + lock,
+                "select " + column() + " from " + table + " where id = ?" + lockClause,
                 (row, index) -> row.getLong(1),
                 values.get(0));
     }

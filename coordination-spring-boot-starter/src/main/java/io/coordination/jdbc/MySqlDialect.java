@@ -54,10 +54,10 @@ record MySqlDialect() implements Dialect {
     @Override
     public void requireLocks(JdbcOperations jdbc) {
         String modes = Objects.requireNonNull(jdbc.queryForObject("select @@sql_mode", String.class));
-        for (String unusable : List.of("ORACLE", "SIMULTANEOUS_ASSIGNMENT", "EMPTY_STRING_IS_NULL")) {
-            if (List.of(modes.split(",")).contains(unusable)) {
+        for (String unsupportedMode : List.of("ORACLE", "SIMULTANEOUS_ASSIGNMENT", "EMPTY_STRING_IS_NULL")) {
+            if (List.of(modes.split(",")).contains(unsupportedMode)) {
                 throw new IllegalStateException(
-                        "Locks do not work with the sql_mode " + unusable + ". Configure a separate DataSource without that mode, and set" + " coordination.jdbc.data-source to its name.");
+                        "Locks do not work with the sql_mode " + unsupportedMode + ". Configure a separate DataSource without that mode, and set" + " coordination.jdbc.data-source to its name.");
             }
         }
     }
@@ -72,12 +72,12 @@ record MySqlDialect() implements Dialect {
 
     @Override
     public List<LeaseRow> take(JdbcOperations jdbc, TakeRules rules, List<Claim> claims) {
-        boolean isAlone = claims.size() == 1;
-        String row = "(" + rules.row("?, ?, ?, ?, ?, ?", isAlone ? "last_insert_id(" + now() + ")" : now(), "?") + ")";
+        boolean isSingleClaim = claims.size() == 1;
+        String row = "(" + rules.row("?, ?, ?, ?, ?, ?", isSingleClaim ? "last_insert_id(" + now() + ")" : now(), "?") + ")";
         Sql upsert = new Sql("insert into " + rules.table() + " " + rules.columns() + " values ")
                 .addEach(claims, ", ", claim -> new Sql(row, claim.values()))
                 .add(" on duplicate key update " + CHANGES);
-        if (isAlone) {
+        if (isSingleClaim) {
             Claim claim = claims.get(0);
             long tokenBase = lastInsertId(jdbc, upsert.add(RETURN_TOKEN));
             if (tokenBase != 0) {
@@ -118,7 +118,7 @@ record MySqlDialect() implements Dialect {
     }
 
     @Override
-    public Sql placeIn(String column, List<String> texts) {
+    public Sql positionIn(String column, List<String> texts) {
         return new Sql("field(" + column + ", ?".repeat(texts.size()) + ")", texts.toArray());
     }
 
@@ -135,10 +135,10 @@ record MySqlDialect() implements Dialect {
     public boolean raise(JdbcOperations jdbc, Mark mark) {
         String upsert = mark.insert("", "last_insert_id(?)")
                 + " on duplicate key update %1$s = if(%1$s %2$s values(%1$s), last_insert_id(values(%1$s)), %1$s + last_insert_id(0))"
-                        .formatted(mark.column(), mark.allows());
+                        .formatted(mark.column(), mark.operator());
         return lastInsertId(jdbc, new Sql(upsert, mark.values().toArray())) != 0
                 // With useAffectedRows, the driver returns nothing if the row already had this number
-                || (mark.allows().equals("<=")
+                || (mark.operator().equals("<=")
                         && mark.stored(jdbc, " for update").contains(mark.number()));
     }
 

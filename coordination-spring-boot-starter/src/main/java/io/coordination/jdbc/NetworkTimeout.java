@@ -18,7 +18,7 @@ public final class NetworkTimeout {
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
 
     /** Longer than MariaDB's row lock wait timeout, so that it mainly affects silently dropped connections. */
-    static final Duration LONG = Duration.ofSeconds(60);
+    static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(60);
 
     private NetworkTimeout() {}
 
@@ -27,14 +27,14 @@ public final class NetworkTimeout {
      * timeout.
      */
     public static <T> T during(Connection connection, Supplier<T> statements) throws SQLException {
-        int usual = set(connection, Math.toIntExact(LONG.toMillis()));
-        if (usual != 0) {
-            set(connection, usual);
+        int original = set(connection, Math.toIntExact(DEFAULT_TIMEOUT.toMillis()));
+        if (original != 0) {
+            set(connection, original);
         }
         try {
             return statements.get();
         } finally {
-            restore(connection, usual);
+            restore(connection, original);
         }
     }
 
@@ -49,12 +49,12 @@ public final class NetworkTimeout {
             return millis;
         }
         try {
-            int before = connection.getNetworkTimeout();
-            if (before != millis) {
+            int previous = connection.getNetworkTimeout();
+            if (previous != millis) {
                 connection.setNetworkTimeout(Runnable::run, millis);
             }
-            return before;
-        } catch (SQLFeatureNotSupportedException notThere) {
+            return previous;
+        } catch (SQLFeatureNotSupportedException unsupported) {
             return millis;
         }
     }
@@ -63,8 +63,8 @@ public final class NetworkTimeout {
     static void restore(Connection connection, int millis) {
         try {
             set(connection, millis);
-        } catch (SQLException broken) {
-            log.debug("Could not restore the network timeout of a broken connection; leaving it to the pool", broken);
+        } catch (SQLException ex) {
+            log.debug("Could not restore the network timeout of a broken connection; leaving it to the pool", ex);
         }
     }
 }

@@ -27,16 +27,16 @@ final class NotificationProbe {
 
     private final OwnConnections database;
     private final String channel;
-    private final Consumer<PGNotification> others;
-    private long sent;
+    private final Consumer<PGNotification> otherNotifications;
+    private long sentCount;
     private boolean hasPassed;
     private long testedAt;
 
     /** @param otherNotifications receives the notifications that arrive on other channels during a test */
-    NotificationProbe(OwnConnections database, String address, Consumer<PGNotification> others) {
+    NotificationProbe(OwnConnections database, String address, Consumer<PGNotification> otherNotifications) {
         this.database = database;
         this.channel = "coordination_probe_" + address;
-        this.others = others;
+        this.otherNotifications = otherNotifications;
     }
 
     /** Tests a new connection. */
@@ -49,8 +49,8 @@ final class NotificationProbe {
 
     /** Tests the same connection again, and returns whether the result differs. */
     boolean hasChanged(Connection connection) throws SQLException {
-        boolean before = hasPassed;
-        return (before || System.nanoTime() - testedAt >= PAUSE_AFTER_FAILURE) && test(connection) != before;
+        boolean previous = hasPassed;
+        return (previous || System.nanoTime() - testedAt >= PAUSE_AFTER_FAILURE) && test(connection) != previous;
     }
 
     /** Whether this notification shows that the last test failed only because the database was slow. */
@@ -63,14 +63,14 @@ final class NotificationProbe {
         hasPassed = true;
         for (int round = 0; round < ROUNDS && hasPassed; round++) {
             send();
-            hasPassed = arrives(postgres);
+            hasPassed = awaitNotification(postgres);
         }
         testedAt = System.nanoTime();
         return hasPassed;
     }
 
     private void send() throws SQLException {
-        String text = Long.toString(++sent);
+        String text = Long.toString(++sentCount);
         try {
             Object unused = database.run(jdbc -> jdbc.queryForList("select pg_notify(?, ?)", channel, text));
         } catch (DataAccessException failure) {
@@ -78,7 +78,7 @@ final class NotificationProbe {
         }
     }
 
-    private boolean arrives(PGConnection postgres) throws SQLException {
+    private boolean awaitNotification(PGConnection postgres) throws SQLException {
         long deadline = System.nanoTime() + TIMEOUT;
         boolean hasArrived = false;
         do {
@@ -89,7 +89,7 @@ final class NotificationProbe {
                 if (isLatest(notification)) {
                     hasArrived = true;
                 } else {
-                    others.accept(notification);
+                    otherNotifications.accept(notification);
                 }
             }
         } while (!hasArrived && deadline - System.nanoTime() > 0);
@@ -98,6 +98,6 @@ final class NotificationProbe {
 
     private boolean isLatest(PGNotification notification) {
         return notification.getName().equals(channel)
-                && notification.getParameter().equals(Long.toString(sent));
+                && notification.getParameter().equals(Long.toString(sentCount));
     }
 }

@@ -19,15 +19,15 @@ final class NotificationStatus {
 
     private final CompletableFuture<Boolean> tested = new CompletableFuture<>();
     private final Consumer<Boolean> listener;
-    private volatile boolean arrive = true;
+    private volatile boolean isDelivering = true;
 
     /** The listener is notified of the result of each test. */
     NotificationStatus(Consumer<Boolean> listener) {
         this.listener = listener;
     }
 
-    boolean arrive() {
-        return arrive;
+    boolean isDelivering() {
+        return isDelivering;
     }
 
     /**
@@ -38,15 +38,15 @@ final class NotificationStatus {
         tested.completeOnTimeout(false, FIRST_TEST_SECONDS, TimeUnit.SECONDS).join();
     }
 
-    void confirm() {
-        if (!arrive) {
+    void markAvailable() {
+        if (!isDelivering) {
             log.info("Database notifications are being delivered again.");
         }
         set(true);
     }
 
-    void missing(String reason) {
-        if (arrive) {
+    void markUnavailable(String reason) {
+        if (isDelivering) {
             log.info(
                     "Database notifications are not being delivered: {}." + " Lock waiters fall back to the links and to polling." + " Instances without a direct link use the mailbox table.",
                     reason);
@@ -58,15 +58,15 @@ final class NotificationStatus {
      * A lost connection (SQL state class 08) or a shutdown (class 57) does not indicate a problem with notifications.
      * Any other state means that the server rejected them.
      */
-    void failed(SQLException failure) {
+    void onFailure(SQLException failure) {
         String state = failure.getSQLState();
         if (state != null && !state.startsWith("08") && !state.startsWith("57")) {
-            missing(failure.toString());
+            markUnavailable(failure.toString());
         }
     }
 
     private void set(boolean result) {
-        arrive = result;
+        isDelivering = result;
         listener.accept(result);
         tested.complete(true);
     }

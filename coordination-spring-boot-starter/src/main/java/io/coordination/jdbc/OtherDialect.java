@@ -11,7 +11,7 @@ record OtherDialect(String product) implements Dialect {
 
     @Override
     public String now() {
-        throw refusal();
+        throw unsupportedDatabase();
     }
 
     @Override
@@ -21,15 +21,15 @@ record OtherDialect(String product) implements Dialect {
 
     @Override
     public void requireLocks(JdbcOperations jdbc) {
-        throw refusal();
+        throw unsupportedDatabase();
     }
 
     @Override
     public List<LeaseRow> take(JdbcOperations jdbc, TakeRules rules, List<Claim> claims) {
-        throw refusal();
+        throw unsupportedDatabase();
     }
 
-    private IllegalStateException refusal() {
+    private IllegalStateException unsupportedDatabase() {
         return new IllegalStateException(
                 "Locks and shared states work on PostgreSQL, MariaDB, MySQL and H2, but not on " + product + ". Set coordination.jdbc.data-source to the DataSource of a supported database, or let" + " the instances vote on locks with coordination.store=peers.");
     }

@@ -13,44 +13,44 @@ final class OutboxKeys {
     private static final int CLUSTER_LENGTH = 12;
 
     private final boolean hasCluster;
-    private final String ofCluster;
-    private final String ofLogged;
+    private final String clusterPrefix;
+    private final String loggedPrefix;
 
     /** @param cluster empty to use the rows of all clusters */
     OutboxKeys(String cluster) {
         hasCluster = !cluster.isEmpty();
-        ofCluster = TableFormat.digest(List.of(cluster)).substring(0, CLUSTER_LENGTH) + ":";
-        ofLogged = ofCluster + "log:";
+        clusterPrefix = TableFormat.digest(List.of(cluster)).substring(0, CLUSTER_LENGTH) + ":";
+        loggedPrefix = clusterPrefix + "log:";
     }
 
     String unlogged() {
-        return (hasCluster ? ofCluster : "") + UUID.randomUUID();
+        return (hasCluster ? clusterPrefix : "") + UUID.randomUUID();
     }
 
     /** Keys increase over time, so that new rows share index pages. */
     String logged(long time) {
-        return ofLogged
+        return loggedPrefix
                 + HexFormat.of().toHexDigits(time)
                 + HexFormat.of().toHexDigits(UUID.randomUUID().getLeastSignificantBits());
     }
 
     boolean isLogged(String key) {
-        return key.startsWith(ofLogged);
+        return key.startsWith(loggedPrefix);
     }
 
     /** Returns the condition that matches this cluster's rows. Rows written by release 0.2 belong to every cluster. */
-    Sql isOwn() {
+    Sql belongsToCluster() {
         return hasCluster
-                ? new Sql("(id like ? or id not like '" + "_".repeat(CLUSTER_LENGTH) + ":%')", ofCluster + "%")
+                ? new Sql("(id like ? or id not like '" + "_".repeat(CLUSTER_LENGTH) + ":%')", clusterPrefix + "%")
                 : new Sql("1 = 1");
     }
 
     Sql isUnlogged() {
-        return isOwn().add(" and id not like ?", ofLogged + "%");
+        return belongsToCluster().add(" and id not like ?", loggedPrefix + "%");
     }
 
     /** Returns the expression for a row's key once the row has been copied into the log. */
     Sql asLogged() {
-        return new Sql("concat(cast(? as char(" + ofLogged.length() + ")), right(id, 36))", ofLogged);
+        return new Sql("concat(cast(? as char(" + loggedPrefix.length() + ")), right(id, 36))", loggedPrefix);
     }
 }

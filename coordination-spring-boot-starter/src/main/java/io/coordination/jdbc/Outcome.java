@@ -17,34 +17,34 @@ final class Outcome implements TransactionSynchronization {
     private static final AtomicInteger LAST_ORDER = new AtomicInteger();
 
     private final int order;
-    private volatile @Nullable IntConsumer ended;
+    private volatile @Nullable IntConsumer completionListener;
 
     /** Savepoints created after this object. Rolling back to one of them keeps the watched work. */
     private final Set<Object> laterSavepoints = new HashSet<>();
 
-    private volatile boolean isUndone;
+    private volatile boolean isRolledBackToSavepoint;
     private volatile boolean isCommitted;
 
-    private Outcome(int order, @Nullable IntConsumer ended) {
+    private Outcome(int order, @Nullable IntConsumer completionListener) {
         this.order = order;
-        this.ended = ended;
+        this.completionListener = completionListener;
     }
 
     /**
      * Adds a listener that is called after existing listeners, with whether the work written so far was committed.
      * Running the result removes the listener.
      */
-    static Runnable tell(Consumer<Boolean> stays) {
-        return register(new Outcome(LOWEST_PRECEDENCE, status -> stays.accept(status == STATUS_COMMITTED)));
+    static Runnable addListener(Consumer<Boolean> onCompletion) {
+        return register(new Outcome(LOWEST_PRECEDENCE, status -> onCompletion.accept(status == STATUS_COMMITTED)));
     }
 
     /**
      * Adds a listener that is called before existing listeners, with whether the transaction was or may have been
      * committed. Running the result removes the listener.
      */
-    static Runnable tellFirst(Consumer<Boolean> mayStay) {
+    static Runnable addListenerFirst(Consumer<Boolean> onCompletion) {
         return register(
-                new Outcome(LAST_ORDER.decrementAndGet(), status -> mayStay.accept(status != STATUS_ROLLED_BACK)));
+                new Outcome(LAST_ORDER.decrementAndGet(), status -> onCompletion.accept(status != STATUS_ROLLED_BACK)));
     }
 
     /** Tracks the outcome of the transaction's work so far, without a listener. */
@@ -59,13 +59,13 @@ final class Outcome implements TransactionSynchronization {
     }
 
     /** Whether the work was rolled back to a savepoint. */
-    boolean isUndone() {
-        return isUndone;
+    boolean isRolledBackToSavepoint() {
+        return isRolledBackToSavepoint;
     }
 
     private static Runnable register(Outcome outcome) {
         TransactionSynchronizationManager.registerSynchronization(outcome);
-        return () -> outcome.ended = null;
+        return () -> outcome.completionListener = null;
     }
 
     @Override
@@ -80,7 +80,7 @@ final class Outcome implements TransactionSynchronization {
 
     @Override
     public void savepointRollback(Object savepoint) {
-        isUndone |= !laterSavepoints.contains(savepoint);
+        isRolledBackToSavepoint |= !laterSavepoints.contains(savepoint);
     }
 
     @Override
@@ -90,23 +90,23 @@ final class Outcome implements TransactionSynchronization {
 
     @Override
     public void afterCompletion(int status) {
-        IntConsumer listener = ended;
+        IntConsumer listener = completionListener;
         if (listener != null) {
-            Runnable putBack = hideTransaction();
+            Runnable restoreTransaction = hideTransaction();
             try {
                 // Spring reports an unknown status if a method joined this transaction after its commit
-                boolean isOver = isCommitted && status == STATUS_UNKNOWN;
-                listener.accept(isUndone ? STATUS_ROLLED_BACK : isOver ? STATUS_COMMITTED : status);
+                boolean isKnownCommitted = isCommitted && status == STATUS_UNKNOWN;
+                listener.accept(isRolledBackToSavepoint ? STATUS_ROLLED_BACK : isKnownCommitted ? STATUS_COMMITTED : status);
             } finally {
-                putBack.run();
+                restoreTransaction.run();
             }
         }
     }
 
     /** Returns the hidden resources of the completed transaction, by their Spring resource key. */
-    static Map<?, ?> hidden() {
-        return TransactionSynchronizationManager.getResource(Outcome.class) instanceof Map<?, ?> hidden
-                ? hidden
+    static Map<?, ?> hiddenResources() {
+        return TransactionSynchronizationManager.getResource(Outcome.class) instanceof Map<?, ?> hiddenResources
+                ? hiddenResources
                 : Map.of();
     }
 

@@ -30,11 +30,11 @@ final class OwnConnections {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
 
-    private static final int ATTEMPTS = 5;
-    private static final long SHORTEST_PAUSE = TimeUnit.MILLISECONDS.toNanos(2);
+    private static final int MAX_ATTEMPTS = 5;
+    private static final long MIN_BACKOFF = TimeUnit.MILLISECONDS.toNanos(2);
 
     /** Shorter waits for a pooled connection are normal. */
-    private static final long LONG_WAIT = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long SLOW_WAIT_THRESHOLD = TimeUnit.MILLISECONDS.toNanos(100);
 
     /** Null if all connections come from {@link #dataSource}. */
     private final @Nullable DedicatedConnections dedicated;
@@ -48,7 +48,7 @@ final class OwnConnections {
     private final Duration timeout;
 
     /** The time at which each thread started waiting for a connection from the data source. */
-    private final Map<Thread, Long> waiting = new ConcurrentHashMap<>();
+    private final Map<Thread, Long> waitingSince = new ConcurrentHashMap<>();
 
     /** Null if the statements use no table or the caller translates their failures itself. */
     private final @Nullable FeatureTables tables;
@@ -59,9 +59,9 @@ final class OwnConnections {
 
     OwnConnections(DataSource dataSource, Duration timeout, @Nullable FeatureTables tables) {
         this.tables = tables;
-        this.dedicated = dataSource instanceof DedicatedConnections own ? own : null;
+        this.dedicated = dataSource instanceof DedicatedConnections connections ? connections : null;
         this.dataSource = new DelegatingDataSource(
-                dedicated == null ? KnownDataSources.outsideOfTransactions(dataSource) : dedicated.application());
+                dedicated == null ? KnownDataSources.unwrapTransactionAwareProxy(dataSource) : dedicated.application());
         this.timeout = timeout;
     }
 
@@ -75,10 +75,10 @@ final class OwnConnections {
             try {
                 return runOnce(purpose, statements);
             } catch (DataAccessException failure) {
-                if (attempt == ATTEMPTS || !SqlErrors.isWorthAnotherAttempt(failure)) {
+                if (attempt == MAX_ATTEMPTS || !SqlErrors.isRetryable(failure)) {
                     throw failure;
                 }
-                LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(SHORTEST_PAUSE << attempt) + 1);
+                LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(MIN_BACKOFF << attempt) + 1);
             }
         }
     }
@@ -94,8 +94,8 @@ final class OwnConnections {
     String bottleneck() {
         long now = System.nanoTime();
         long waited =
-                waiting.values().stream().mapToLong(since -> now - since).max().orElse(0);
-        if (waited < LONG_WAIT) {
+                waitingSince.values().stream().mapToLong(since -> now - since).max().orElse(0);
+        if (waited < SLOW_WAIT_THRESHOLD) {
             return null;
         }
         String pool = KnownDataSources.nameIfExhausted(Objects.requireNonNull(dataSource.getTargetDataSource()));
@@ -106,7 +106,7 @@ final class OwnConnections {
 
     private <T> T runOnce(Purpose purpose, Function<JdbcTemplate, T> statements) {
         try {
-            Optional<T> result = dedicated == null || !waitingForPool(dedicated::isUsable)
+            Optional<T> result = dedicated == null || !trackPoolWait(dedicated::isUsable)
                     ? Optional.empty()
                     : dedicated.use(purpose, timeout, connection -> {
                         NetworkTimeout.set(connection, Math.toIntExact(timeout.toMillis()));
@@ -119,29 +119,29 @@ final class OwnConnections {
     }
 
     private <T> T runInPool(Function<JdbcTemplate, T> statements) throws SQLException {
-        try (Connection connection = waitingForPool(dataSource::getConnection)) {
-            boolean commitsItself = connection.getAutoCommit();
-            int usualTimeout = NetworkTimeout.set(connection, Math.toIntExact(timeout.toMillis()));
+        try (Connection connection = trackPoolWait(dataSource::getConnection)) {
+            boolean wasAutoCommit = connection.getAutoCommit();
+            int originalTimeout = NetworkTimeout.set(connection, Math.toIntExact(timeout.toMillis()));
             try {
-                if (!commitsItself) {
+                if (!wasAutoCommit) {
                     connection.setAutoCommit(true);
                 }
                 return runOn(connection, statements);
             } finally {
-                if (!commitsItself) {
+                if (!wasAutoCommit) {
                     restoreManualCommit(connection);
                 }
-                NetworkTimeout.restore(connection, usualTimeout);
+                NetworkTimeout.restore(connection, originalTimeout);
             }
         }
     }
 
-    private <T> T waitingForPool(SqlCall<T> call) throws SQLException {
-        waiting.put(Thread.currentThread(), System.nanoTime());
+    private <T> T trackPoolWait(SqlCall<T> call) throws SQLException {
+        waitingSince.put(Thread.currentThread(), System.nanoTime());
         try {
             return call.run();
         } finally {
-            waiting.remove(Thread.currentThread());
+            waitingSince.remove(Thread.currentThread());
         }
     }
 
@@ -151,7 +151,7 @@ final class OwnConnections {
             JdbcTemplate jdbc = new JdbcTemplate(dataSource, true);
             return tables == null
                     ? statements.apply(jdbc)
-                    : tables.explaining(connection, () -> statements.apply(jdbc));
+                    : tables.withErrorExplanation(connection, () -> statements.apply(jdbc));
         } finally {
             TransactionSynchronizationManager.unbindResource(dataSource);
         }
@@ -161,8 +161,8 @@ final class OwnConnections {
     private static void restoreManualCommit(Connection connection) {
         try {
             connection.setAutoCommit(false);
-        } catch (SQLException broken) {
-            log.debug("Could not restore the auto-commit mode of a broken connection; leaving it to the pool", broken);
+        } catch (SQLException ex) {
+            log.debug("Could not restore the auto-commit mode of a broken connection; leaving it to the pool", ex);
         }
     }
 }

@@ -8,4 +8,4 @@ import io.coordination.lock.Permit;
  * @param claim the claim for permit zero
  * @param idPrefix the hex-encoded id prefix that {@code TableFormat} computes for the lock name
  */
-record PermitClaim(Permit first, Claim claim, String beginningOfId) {}
+record PermitClaim(Permit first, Claim claim, String idPrefix) {}

@@ -28,39 +28,39 @@ import org.springframework.jdbc.core.JdbcOperations;
  */
 record PermitSearch(LeaseProtocol protocol, JdbcOperations jdbc, Set<WakeUp> wakeUps) {
 
-    private static final int ATTEMPTS = 4;
+    private static final int MAX_ATTEMPTS = 4;
 
     /** The number of permits to read first. The rest are read only if none of these is available. */
-    private static final int FIRST_READ = 8;
+    private static final int INITIAL_READ_SIZE = 8;
 
     List<AcquireAnswer> acquire(List<LeaseRequest> requests) {
-        Map<LeaseRequest, AcquireAnswer> answers = take(
+        Map<LeaseRequest, AcquireAnswer> responses = take(
                 requests.stream().filter(request -> request.permit() == null).toList());
-        for (int attempt = 0; attempt < ATTEMPTS && answers.size() < requests.size(); attempt++) {
+        for (int attempt = 0; attempt < MAX_ATTEMPTS && responses.size() < requests.size(); attempt++) {
             search(
                     requests.stream()
-                            .filter(request -> !answers.containsKey(request))
+                            .filter(request -> !responses.containsKey(request))
                             .toList(),
-                    answers);
+                    responses);
         }
         // The lock manager continues with other permits
         AcquireAnswer outOfAttempts = new AcquireAnswer.Busy(Duration.ZERO, null);
         return requests.stream()
-                .map(request -> answers.getOrDefault(request, outOfAttempts))
+                .map(request -> responses.getOrDefault(request, outOfAttempts))
                 .toList();
     }
 
-    private void search(List<LeaseRequest> searches, Map<LeaseRequest, AcquireAnswer> answers) {
+    private void search(List<LeaseRequest> searches, Map<LeaseRequest, AcquireAnswer> responses) {
         List<FoundPermit> results = protocol.rows().searchPermits(jdbc, searches);
-        searches.forEach(search -> answers.put(search, new AcquireAnswer.NoFreePermit()));
+        searches.forEach(search -> responses.put(search, new AcquireAnswer.NoFreePermit()));
         Map<Permit, LeaseRequest> toTake = new HashMap<>();
         Set<Resource> chosen = new HashSet<>();
         for (FoundPermit found : results == null ? read(searches) : results) {
             LeaseRequest search = searches.get(found.search());
             Permit permit = first(search).withNumber(found.number());
-            answers.remove(search);
+            responses.remove(search);
             if (found.tokenBase() != 0) {
-                answers.put(
+                responses.put(
                         search,
                         new AcquireAnswer.PermitGranted(
                                 permit, protocol.grantedWithoutWaiters(search, found.tokenBase())));
@@ -68,17 +68,17 @@ record PermitSearch(LeaseProtocol protocol, JdbcOperations jdbc, Set<WakeUp> wak
                 toTake.put(permit, search);
             }
         }
-        takePermits(toTake, answers);
+        takePermits(toTake, responses);
     }
 
-    private void takePermits(Map<Permit, LeaseRequest> searches, Map<LeaseRequest, AcquireAnswer> answers) {
+    private void takePermits(Map<Permit, LeaseRequest> searches, Map<LeaseRequest, AcquireAnswer> responses) {
         Map<LeaseRequest, AcquireAnswer> taken = take(searches.entrySet().stream()
                 .map(search -> search.getValue().only(search.getKey()))
                 .toList());
         List<LeaseRelease> refused = new ArrayList<>();
         searches.forEach((permit, search) -> {
             if (taken.get(search.only(permit)) instanceof AcquireAnswer.Granted granted) {
-                answers.put(search, new AcquireAnswer.PermitGranted(permit, granted));
+                responses.put(search, new AcquireAnswer.PermitGranted(permit, granted));
             } else {
                 refused.add(new LeaseRelease(permit.resource(), search.ticket()));
             }
@@ -90,10 +90,10 @@ record PermitSearch(LeaseProtocol protocol, JdbcOperations jdbc, Set<WakeUp> wak
     }
 
     private Map<LeaseRequest, AcquireAnswer> take(List<LeaseRequest> requests) {
-        List<AcquireAnswer> answers = requests.isEmpty() ? List.of() : protocol.acquire(jdbc, requests, wakeUps);
+        List<AcquireAnswer> responses = requests.isEmpty() ? List.of() : protocol.acquire(jdbc, requests, wakeUps);
         Map<LeaseRequest, AcquireAnswer> byRequest = new HashMap<>();
         for (int i = 0; i < requests.size(); i++) {
-            byRequest.put(requests.get(i), answers.get(i));
+            byRequest.put(requests.get(i), responses.get(i));
         }
         return byRequest;
     }
@@ -102,33 +102,33 @@ record PermitSearch(LeaseProtocol protocol, JdbcOperations jdbc, Set<WakeUp> wak
     private List<FoundPermit> read(List<LeaseRequest> searches) {
         List<FoundPermit> found = new ArrayList<>();
         Set<Resource> chosen = new HashSet<>();
-        List<Integer> open = IntStream.range(0, searches.size()).boxed().collect(Collectors.toList());
-        for (int reach : List.of(FIRST_READ, LockOptions.MAXIMUM_PERMITS)) {
-            List<Resource> candidates = open.stream()
-                    .flatMap(i -> permits(first(searches.get(i)), reach))
+        List<Integer> pending = IntStream.range(0, searches.size()).boxed().collect(Collectors.toList());
+        for (int maxPermits : List.of(INITIAL_READ_SIZE, LockOptions.MAXIMUM_PERMITS)) {
+            List<Resource> candidates = pending.stream()
+                    .flatMap(i -> permits(first(searches.get(i)), maxPermits))
                     .map(Permit::resource)
                     .distinct()
                     .toList();
             Map<Resource, LeaseRow> rows = protocol.rows().readLocks(jdbc, candidates);
-            open.removeIf(i -> {
+            pending.removeIf(i -> {
                 LeaseRequest search = searches.get(i);
-                Optional<Permit> available = permits(first(search), reach)
+                Optional<Permit> available = permits(first(search), maxPermits)
                         .filter(permit ->
                                 isAvailable(rows.get(permit.resource()), search) && chosen.add(permit.resource()))
                         .findFirst();
                 available.ifPresent(permit -> found.add(new FoundPermit(i, permit.number(), 0, true)));
-                return available.isPresent() || first(search).limit() <= reach;
+                return available.isPresent() || first(search).limit() <= maxPermits;
             });
         }
         return found;
     }
 
     private boolean isAvailable(@Nullable LeaseRow row, LeaseRequest search) {
-        return row == null || row.isAvailableTo(protocol.rows().text(search.ticket()));
+        return row == null || row.isAvailableTo(protocol.rows().encode(search.ticket()));
     }
 
-    private static Stream<Permit> permits(Permit first, int reach) {
-        return IntStream.range(0, Math.min(reach, first.limit())).mapToObj(first::plus);
+    private static Stream<Permit> permits(Permit first, int maxPermits) {
+        return IntStream.range(0, Math.min(maxPermits, first.limit())).mapToObj(first::plus);
     }
 
     private static Permit first(LeaseRequest search) {

@@ -102,7 +102,7 @@ record PostgresDialect() implements Dialect {
 
     @Override
     public List<LeaseRow> take(JdbcOperations jdbc, TakeRules rules, List<Claim> claims) {
-        List<LeaseRow> taken = claims.size() == 1 ? takeIfUnwanted(jdbc, rules, claims.get(0)) : List.of();
+        List<LeaseRow> taken = claims.size() == 1 ? takeIfUncontended(jdbc, rules, claims.get(0)) : List.of();
         return taken.isEmpty() ? takeAll(jdbc, rules, claims) : taken;
     }
 
@@ -110,7 +110,7 @@ record PostgresDialect() implements Dialect {
      * The fast path for a single caller when the lock is free and has no waiters. PostgreSQL sets up this statement
      * much faster than the batch statement.
      */
-    private List<LeaseRow> takeIfUnwanted(JdbcOperations jdbc, TakeRules rules, Claim claim) {
+    private List<LeaseRow> takeIfUncontended(JdbcOperations jdbc, TakeRules rules, Claim claim) {
         String upsert = "insert into " + rules.table() + " as held " + rules.columns() + " select "
                 + rules.row("?, ?, ?, ?, ?, ?", now(), "?")
                 + " where " + GRANT_SETTINGS
@@ -157,18 +157,18 @@ record PostgresDialect() implements Dialect {
                         rules.row("id, lock_name, lock_key || suffix, owner, ticket, thread", now(), "lease"),
                         now(),
                         Permit.SEPARATOR,
-                        LeaseRow.RESERVATION,
+                        LeaseRow.RESERVATION_MICROS,
                         GRANT_SETTINGS),
-                texts(searches, PermitClaim::beginningOfId),
-                texts(searches, each -> hex.formatHex(each.first().lock().key().getBytes(StandardCharsets.UTF_8))),
+                texts(searches, PermitClaim::idPrefix),
+                texts(searches, permitClaim -> hex.formatHex(permitClaim.first().lock().key().getBytes(StandardCharsets.UTF_8))),
                 texts(claims, Claim::name),
                 texts(claims, Claim::key),
                 texts(claims, Claim::owner),
                 claims.stream().mapToLong(Claim::ticket).toArray(),
                 texts(claims, Claim::thread),
                 claims.stream().mapToLong(Claim::lease).toArray(),
-                searches.stream().mapToInt(each -> each.first().number()).toArray(),
-                searches.stream().mapToInt(each -> each.first().limit()).toArray());
+                searches.stream().mapToInt(permitClaim -> permitClaim.first().number()).toArray(),
+                searches.stream().mapToInt(permitClaim -> permitClaim.first().limit()).toArray());
         return query(
                 jdbc,
                 search,
@@ -187,7 +187,7 @@ record PostgresDialect() implements Dialect {
     /** Sends the settings before the statement, in the same round trip and transaction. */
     @Override
     public int update(JdbcOperations jdbc, Sql sql, Commit commit) {
-        String settings = "select " + LOCK_TIMEOUT + USE_INDEX + flushing(commit);
+        String settings = "select " + LOCK_TIMEOUT + USE_INDEX + commitSetting(commit);
         return Objects.requireNonNull(jdbc.execute(settings + "; " + sql.text(), (PreparedStatement statement) -> {
             new ArgumentPreparedStatementSetter(sql.values()).setValues(statement);
             statement.execute();
@@ -196,7 +196,7 @@ record PostgresDialect() implements Dialect {
         }));
     }
 
-    private static String flushing(Commit commit) {
+    private static String commitSetting(Commit commit) {
         return commit == Commit.DURABLE ? ", " + FLUSH : ASYNCHRONOUS_COMMIT;
     }
 
@@ -209,13 +209,13 @@ record PostgresDialect() implements Dialect {
         return jdbc.query(
                 sql.text(),
                 statement -> {
-                    planAnew(statement);
+                    forceReplanning(statement);
                     new ArgumentPreparedStatementSetter(sql.values()).setValues(statement);
                 },
                 mapper);
     }
 
-    static void planAnew(PreparedStatement statement) throws SQLException {
+    static void forceReplanning(PreparedStatement statement) throws SQLException {
         if (HAS_DRIVER && statement.isWrapperFor(PGStatement.class)) {
             statement.unwrap(PGStatement.class).setPrepareThreshold(0);
         }
@@ -239,7 +239,7 @@ record PostgresDialect() implements Dialect {
     public List<String> settings(Commit commit) {
         return List.of("select " + LOCK_TIMEOUT + USE_INDEX
                 + ", set_config('jit', 'off', true), set_config('idle_in_transaction_session_timeout', '5s', true)"
-                + flushing(commit));
+                + commitSetting(commit));
     }
 
     @Override
@@ -297,7 +297,7 @@ record PostgresDialect() implements Dialect {
     }
 
     @Override
-    public boolean failsAfterAnError() {
+    public boolean abortsTransactionOnError() {
         return true;
     }
 
@@ -309,7 +309,7 @@ record PostgresDialect() implements Dialect {
 
     /** Ignores conflicts, because a failed statement would abort the transaction. */
     @Override
-    public String unlessPresent() {
+    public String ignoreDuplicateClause() {
         return " on conflict do nothing";
     }
 
@@ -317,7 +317,7 @@ record PostgresDialect() implements Dialect {
     public boolean raise(JdbcOperations jdbc, Mark mark) {
         String upsert = mark.insert(" as mark", "?")
                 + " on conflict (id) do update set %1$s = excluded.%1$s where mark.%1$s %2$s excluded.%1$s"
-                        .formatted(mark.column(), mark.allows());
+                        .formatted(mark.column(), mark.operator());
         return jdbc.update(upsert, mark.values().toArray()) == 1;
     }
 }

@@ -33,26 +33,26 @@ public final class PostgresWakeUps implements AutoCloseable {
      */
     static final String CHANNEL = "coordination_lock";
 
-    private static final int LOOK_AFTER_MILLIS = 5_000;
-    private static final long PAUSE = TimeUnit.SECONDS.toNanos(1);
+    private static final int POLL_TIMEOUT_MILLIS = 5_000;
+    private static final long RETRY_DELAY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private final DataSource listening;
+    private final DataSource listenerDataSource;
     private final OwnConnections database;
     private final SharedWakeUps wakeUps;
     private final PostgresMailbox mailbox;
     private final NotificationStatus status;
     private final NotificationProbe probe;
     private final Thread listener;
-    private volatile @Nullable FallbackWakeUps overLinks;
-    private volatile @Nullable Connection heard;
+    private volatile @Nullable FallbackWakeUps linkFallback;
+    private volatile @Nullable Connection listenerConnection;
     private volatile boolean isClosed;
 
     /**
      * Creates an instance that listens on a connection from the same pool, and holds that connection until
      * {@link #close}.
      */
-    public PostgresWakeUps(DataSource dataSource, ProcessId self, Duration patience) {
-        this(dataSource, dataSource, self, patience);
+    public PostgresWakeUps(DataSource dataSource, ProcessId self, Duration timeout) {
+        this(dataSource, dataSource, self, timeout);
     }
 
     /**
@@ -62,9 +62,9 @@ public final class PostgresWakeUps implements AutoCloseable {
      * @param listenerDataSource the data source of the listener connection
      * @param timeout the maximum time to wait for a response from the database
      */
-    public PostgresWakeUps(DataSource dataSource, DataSource listening, ProcessId self, Duration patience) {
-        this.listening = listening;
-        this.database = new OwnConnections(dataSource, patience);
+    public PostgresWakeUps(DataSource dataSource, DataSource listenerDataSource, ProcessId self, Duration timeout) {
+        this.listenerDataSource = listenerDataSource;
+        this.database = new OwnConnections(dataSource, timeout);
         this.wakeUps = SharedWakeUps.exposed(self, this::send);
         this.mailbox = new PostgresMailbox(database);
         this.status = new NotificationStatus(wakeUps::setReceiving);
@@ -100,14 +100,14 @@ public final class PostgresWakeUps implements AutoCloseable {
     public void fallBackTo(Channel links) {
         FallbackWakeUps fallback = new FallbackWakeUps(links, status);
         fallback.deliverTo(wakeUps);
-        overLinks = fallback;
+        linkFallback = fallback;
     }
 
     @Override
     public void close() {
         isClosed = true;
         listener.interrupt();
-        Connection open = heard;
+        Connection open = listenerConnection;
         if (open != null) {
             try {
                 // An interrupt does not end a blocked read
@@ -119,7 +119,7 @@ public final class PostgresWakeUps implements AutoCloseable {
     }
 
     private void send(List<String> texts) {
-        FallbackWakeUps fallback = overLinks;
+        FallbackWakeUps fallback = linkFallback;
         if (fallback != null) {
             fallback.send(texts);
         }
@@ -135,38 +135,38 @@ public final class PostgresWakeUps implements AutoCloseable {
     }
 
     private void listen() {
-        boolean isSaid = false;
+        boolean hasWarned = false;
         while (!isClosed) {
-            try (Connection connection = listening.getConnection();
+            try (Connection connection = listenerDataSource.getConnection();
                     Statement statement = connection.createStatement()) {
-                heard = connection;
+                listenerConnection = connection;
                 if (!connection.isWrapperFor(PGConnection.class)) {
-                    status.missing("the connections do not come from the PostgreSQL driver");
+                    status.markUnavailable("the connections do not come from the PostgreSQL driver");
                     return;
                 }
-                NetworkTimeout.set(connection, LOOK_AFTER_MILLIS);
+                NetworkTimeout.set(connection, POLL_TIMEOUT_MILLIS);
                 connection.setAutoCommit(true);
                 if (probe.passes(connection)) {
                     statement.execute("listen " + PostgresMailbox.channel(mailbox.address()));
                     statement.execute("listen " + CHANNEL);
-                    status.confirm();
+                    status.markAvailable();
                 } else {
-                    status.missing("a test notification was lost, as happens behind PgBouncer in transaction mode");
+                    status.markUnavailable("a test notification was lost, as happens behind PgBouncer in transaction mode");
                 }
-                isSaid = false;
+                hasWarned = false;
                 receive(connection);
                 statement.execute("unlisten *");
             } catch (SQLException e) {
-                if (!isSaid && !isClosed) {
+                if (!hasWarned && !isClosed) {
                     log.warn(
                             "Database notifications are currently unavailable." + " Waiters may notice a free lock up to a second late: {}",
                             e.toString());
-                    isSaid = true;
+                    hasWarned = true;
                 }
-                status.failed(e);
-                LockSupport.parkNanos(PAUSE);
+                status.onFailure(e);
+                LockSupport.parkNanos(RETRY_DELAY_NANOS);
             } finally {
-                heard = null;
+                listenerConnection = null;
             }
         }
     }
@@ -175,9 +175,9 @@ public final class PostgresWakeUps implements AutoCloseable {
     private void receive(Connection connection) throws SQLException {
         PGConnection postgres = connection.unwrap(PGConnection.class);
         while (!isClosed) {
-            PGNotification[] notifications = postgres.getNotifications(LOOK_AFTER_MILLIS);
+            PGNotification[] notifications = postgres.getNotifications(POLL_TIMEOUT_MILLIS);
             if (notifications == null || notifications.length == 0) {
-                if (!connection.isValid(LOOK_AFTER_MILLIS / 1_000)) {
+                if (!connection.isValid(POLL_TIMEOUT_MILLIS / 1_000)) {
                     throw new SQLException("The connection was lost.");
                 }
                 if (mailbox.hasSent.getAndSet(false) && probe.hasChanged(connection)) {

@@ -29,7 +29,7 @@ public final class SpringTransactions implements OperationSurroundings, Transact
         }
     };
 
-    private final Predicate<DataSource> hasConnections;
+    private final Predicate<DataSource> hasSpareConnection;
 
     /** Creates an instance to pass to an executor builder or a state manager builder, or to register as a bean. */
     public SpringTransactions() {
@@ -40,8 +40,8 @@ public final class SpringTransactions implements OperationSurroundings, Transact
      * Creates an instance with a predicate that checks whether a data source can provide another connection
      * immediately, since its pool may be exhausted.
      */
-    public SpringTransactions(Predicate<DataSource> hasConnections) {
-        this.hasConnections = hasConnections;
+    public SpringTransactions(Predicate<DataSource> hasSpareConnection) {
+        this.hasSpareConnection = hasSpareConnection;
     }
 
     @Override
@@ -50,24 +50,24 @@ public final class SpringTransactions implements OperationSurroundings, Transact
     }
 
     @Override
-    public @Nullable Runnable join(Consumer<Boolean> ended) {
-        return isInside() ? Outcome.tellFirst(ended) : null;
+    public @Nullable Runnable join(Consumer<Boolean> completionCallback) {
+        return isInTransaction() ? Outcome.addListenerFirst(completionCallback) : null;
     }
 
     @Override
     public @Nullable Runnable afterCompletion(Consumer<Boolean> committed) {
-        return isInside() ? Outcome.tell(committed) : null;
+        return isInTransaction() ? Outcome.addListener(committed) : null;
     }
 
-    private static boolean isInside() {
+    private static boolean isInTransaction() {
         return TransactionSynchronizationManager.isActualTransactionActive()
                 && TransactionSynchronizationManager.isSynchronizationActive();
     }
 
     @Override
     public boolean hasRoom() {
-        return Outcome.hidden().keySet().stream()
-                .noneMatch(key -> key instanceof DataSource used && !hasConnections.test(used));
+        return Outcome.hiddenResources().keySet().stream()
+                .noneMatch(key -> key instanceof DataSource dataSource && !hasSpareConnection.test(dataSource));
     }
 
     @Override

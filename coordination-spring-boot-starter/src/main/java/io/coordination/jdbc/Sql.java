@@ -34,10 +34,10 @@ final class Sql {
 
     /** Adds a part for each item, with a separator between them. */
     <T> Sql addEach(Collection<T> items, String separator, Function<T, Sql> part) {
-        String before = "";
+        String delimiter = "";
         for (T item : items) {
-            add(before).add(part.apply(item));
-            before = separator;
+            add(delimiter).add(part.apply(item));
+            delimiter = separator;
         }
         return this;
     }

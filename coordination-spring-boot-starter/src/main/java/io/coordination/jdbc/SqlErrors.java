@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 final class SqlErrors {
 
     /** The SQL states for PostgreSQL's {@code lock_timeout}, PostgreSQL's query timeout and H2's lock timeout. */
-    private static final Set<String> LOCKED_FOR_TOO_LONG = Set.of("55P03", "57014", "HYT00");
+    private static final Set<String> LOCK_TIMEOUT_STATES = Set.of("55P03", "57014", "HYT00");
 
     /** The error code of MariaDB and MySQL. The MySQL driver reports it with the SQL state of a deadlock. */
     private static final int LOCK_WAIT_TIMEOUT = 1205;
@@ -22,12 +22,12 @@ final class SqlErrors {
     /** The first SQL state is PostgreSQL's, and the second is used by the other databases. */
     private static final Set<String> MISSING_COLUMN = Set.of("42703", "42S22");
 
-    private static final String NO_RIGHT_IN_POSTGRES = "42501";
+    private static final String ACCESS_DENIED_IN_POSTGRES = "42501";
 
     /**
      * The MariaDB and MySQL error codes for denied access to a database, a table and a column, followed by the H2 code.
      */
-    private static final Set<Integer> NO_RIGHT = Set.of(1044, 1142, 1143, 90096);
+    private static final Set<Integer> ACCESS_DENIED = Set.of(1044, 1142, 1143, 90096);
 
     private static final String TOO_MANY_CONNECTIONS_IN_POSTGRES = "53300";
 
@@ -37,7 +37,7 @@ final class SqlErrors {
     private SqlErrors() {}
 
     /** Whether the database is running, but rejects the credentials or has reached its connection limit. */
-    static boolean isRefusedLogin(Exception failure) {
+    static boolean isLoginRefused(Exception failure) {
         return state(failure).startsWith("28")
                 || state(failure).equals(TOO_MANY_CONNECTIONS_IN_POSTGRES)
                 || TOO_MANY_CONNECTIONS.contains(code(failure));
@@ -46,27 +46,27 @@ final class SqlErrors {
     /**
      * Whether the failure was caused by a row, its values or a missing table, so that a new connection would not help.
      */
-    static boolean isOfTheStatement(Exception failure) {
+    static boolean isStatementError(Exception failure) {
         String state = state(failure);
         return isBusy(failure)
                 || state.startsWith("22")
                 || state.startsWith("23")
-                || (state.startsWith("42") && !lacksRights(failure));
+                || (state.startsWith("42") && !isAccessDenied(failure));
     }
 
     /**
      * Whether the error is a response from the database, which means that the statement has ended. Otherwise the
      * statement may still be running.
      */
-    static boolean isAnswer(Exception failure) {
-        return isOfTheStatement(failure)
+    static boolean isServerResponse(Exception failure) {
+        return isStatementError(failure)
                 || state(failure).startsWith("25")
                 || state(failure).startsWith("P0");
     }
 
     /** Whether a table is missing or the user has no permission to use it. */
     static boolean isTableUnusable(Exception failure) {
-        return lacksRights(failure) || state(failure).startsWith("42");
+        return isAccessDenied(failure) || state(failure).startsWith("42");
     }
 
     static boolean isMissingTable(Exception failure) {
@@ -81,30 +81,30 @@ final class SqlErrors {
         return state(failure).equals("22012");
     }
 
-    static boolean lacksRights(Exception failure) {
-        return state(failure).equals(NO_RIGHT_IN_POSTGRES) || NO_RIGHT.contains(code(failure));
+    static boolean isAccessDenied(Exception failure) {
+        return state(failure).equals(ACCESS_DENIED_IN_POSTGRES) || ACCESS_DENIED.contains(code(failure));
     }
 
     /** Whether the failure is a deadlock, a serialization failure or a concurrent insert of the same row. */
-    static boolean isWorthAnotherAttempt(Exception failure) {
-        return !wasLocked(failure) && (wasGivenUp(failure) || state(failure).startsWith("23"));
+    static boolean isRetryable(Exception failure) {
+        return !isLockTimeout(failure) && (wasRolledBack(failure) || state(failure).startsWith("23"));
     }
 
     /** Whether the database wrote nothing because of a conflict with other transactions. */
     static boolean isBusy(Exception failure) {
-        return wasGivenUp(failure) || wasLocked(failure);
+        return wasRolledBack(failure) || isLockTimeout(failure);
     }
 
     /**
      * Matches SQL state class 40 (transaction rollback), except 40003, which means that the outcome of the statement is
      * unknown.
      */
-    private static boolean wasGivenUp(Exception failure) {
+    private static boolean wasRolledBack(Exception failure) {
         return state(failure).startsWith("40") && !state(failure).equals("40003");
     }
 
-    private static boolean wasLocked(Exception failure) {
-        return LOCKED_FOR_TOO_LONG.contains(state(failure)) || code(failure) == LOCK_WAIT_TIMEOUT;
+    private static boolean isLockTimeout(Exception failure) {
+        return LOCK_TIMEOUT_STATES.contains(state(failure)) || code(failure) == LOCK_WAIT_TIMEOUT;
     }
 
     private static String state(Exception failure) {

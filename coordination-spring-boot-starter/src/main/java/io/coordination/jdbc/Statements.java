@@ -51,8 +51,8 @@ final class Statements {
         } catch (RuntimeException | Error failure) {
             try {
                 jdbc.execute("rollback");
-            } catch (DataAccessException broken) {
-                failure.addSuppressed(broken);
+            } catch (DataAccessException rollbackFailure) {
+                failure.addSuppressed(rollbackFailure);
             }
             throw failure;
         }
@@ -112,26 +112,26 @@ final class Statements {
         if (pending.isEmpty()) {
             return;
         }
-        List<Pending> all = List.copyOf(pending);
+        List<Pending> batch = List.copyOf(pending);
         pending.clear();
-        Sql joined = new Sql("").addEach(all, "; ", Pending::sql);
+        Sql joined = new Sql("").addEach(batch, "; ", Pending::sql);
         Object unused = jdbc.execute(joined.text(), (PreparedStatement statement) -> {
             new ArgumentPreparedStatementSetter(joined.values()).setValues(statement);
             boolean hasRows = statement.execute();
-            for (int i = 0; i < all.size(); i++) {
-                read(statement, i == 0 ? hasRows : statement.getMoreResults(), all.get(i));
+            for (int i = 0; i < batch.size(); i++) {
+                read(statement, i == 0 ? hasRows : statement.getMoreResults(), batch.get(i));
             }
-            return all;
+            return batch;
         });
     }
 
-    private static void read(Statement statement, boolean hasRows, Pending into) throws SQLException {
+    private static void read(Statement statement, boolean hasRows, Pending target) throws SQLException {
         if (hasRows) {
             try (ResultSet rows = statement.getResultSet()) {
-                Object unused = into.rows().extractData(rows);
+                Object unused = target.rows().extractData(rows);
             }
         } else {
-            into.count().accept(statement.getUpdateCount());
+            target.count().accept(statement.getUpdateCount());
         }
     }
 }

@@ -43,10 +43,10 @@ record TableFormat(Dialect dialect, String application, Charset charset) {
     }
 
     private static boolean hasApplication(JdbcOperations jdbc, String table) {
-        ResultSetExtractor<Boolean> find =
+        ResultSetExtractor<Boolean> extractor =
                 rows -> Arrays.stream(new ResultSetWrappingSqlRowSetMetaData(rows.getMetaData()).getColumnNames())
                         .anyMatch("application"::equalsIgnoreCase);
-        return Objects.requireNonNull(jdbc.query("select * from " + table + " where id = ''", find));
+        return Objects.requireNonNull(jdbc.query("select * from " + table + " where id = ''", extractor));
     }
 
     private static Charset charset(@Nullable String name) {
@@ -63,7 +63,7 @@ record TableFormat(Dialect dialect, String application, Charset charset) {
      * themselves are stored in informational columns.
      */
     String id(List<String> texts) {
-        return digest(afterApplication(application, texts));
+        return digest(withApplicationPrefix(application, texts));
     }
 
     static String digest(List<String> texts) {
@@ -77,8 +77,8 @@ record TableFormat(Dialect dialect, String application, Charset charset) {
     }
 
     /** Returns the hex-encoded prefix of the digest input that is common to all ids with the given first string. */
-    String beginningOfId(String first) {
-        return HexFormat.of().formatHex(encode(afterApplication(application, List.of(first))));
+    String digestInputPrefix(String first) {
+        return HexFormat.of().formatHex(encode(withApplicationPrefix(application, List.of(first))));
     }
 
     private static byte[] encode(List<String> texts) {
@@ -92,12 +92,12 @@ record TableFormat(Dialect dialect, String application, Charset charset) {
     }
 
     /** Replaces the characters that the informational columns cannot store with question marks. */
-    String fit(String text) {
+    String replaceUnsupportedCharacters(String text) {
         return charset.equals(StandardCharsets.UTF_8) ? text : new String(text.getBytes(charset), charset);
     }
 
     /** Prepends the given application-specific value to the strings, unless all applications share the rows. */
-    List<String> afterApplication(String first, List<String> texts) {
+    List<String> withApplicationPrefix(String first, List<String> texts) {
         return application.isEmpty()
                 ? texts
                 : Stream.concat(Stream.of(first), texts.stream()).toList();

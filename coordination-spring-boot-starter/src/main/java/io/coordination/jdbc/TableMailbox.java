@@ -25,37 +25,37 @@ import org.springframework.jdbc.core.JdbcTemplate;
 public final class TableMailbox implements Mailbox {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.discovery");
-    private static final int AT_A_TIME = 256;
+    private static final int BATCH_SIZE = 256;
 
     /** A poll ends after this many full batches, and the next poll continues with the remaining senders. */
-    private static final int READS_OF_A_POLL = 16;
+    private static final int MAX_READS_PER_POLL = 16;
 
     /** Packets older than this are addressed to processes that have terminated. */
-    private static final Duration KEPT = Duration.ofMinutes(1);
+    private static final Duration RETENTION = Duration.ofMinutes(1);
 
     private final String address;
     private final OwnConnections database;
     private final String table;
     private final FeatureTables tables;
-    private final String whyNeeded;
+    private final String warningPrefix;
     private volatile Consumer<String> receiver = text -> {};
     private volatile boolean hasWarned;
-    private long sent;
-    private long sweepAt = System.nanoTime();
+    private long sentCount;
+    private long nextSweepAt = System.nanoTime();
     private String afterSender = "";
 
     /** Creates a mailbox. The table is used only between instances that have no direct link. */
-    public TableMailbox(DataSource dataSource, MailboxTable table, Duration patience) {
-        this(new OwnConnections(dataSource, patience), table, new SecureNonces().hex(), "");
+    public TableMailbox(DataSource dataSource, MailboxTable table, Duration timeout) {
+        this(new OwnConnections(dataSource, timeout), table, new SecureNonces().hex(), "");
     }
 
     /** @param warningPrefix the start of the warning that is logged if the table is missing */
-    TableMailbox(OwnConnections database, MailboxTable table, String address, String whyNeeded) {
+    TableMailbox(OwnConnections database, MailboxTable table, String address, String warningPrefix) {
         this.tables = new FeatureTables(table.name(), MailboxTable.DEFAULT_NAME);
         this.database = database;
         this.table = table.name();
         this.address = address;
-        this.whyNeeded = whyNeeded;
+        this.warningPrefix = warningPrefix;
     }
 
     @Override
@@ -70,25 +70,25 @@ public final class TableMailbox implements Mailbox {
 
     @Override
     public void send(List<Packet> packets) {
-        for (int from = 0; from < packets.size(); from += AT_A_TIME) {
-            List<Packet> some = packets.subList(from, Math.min(packets.size(), from + AT_A_TIME));
+        for (int from = 0; from < packets.size(); from += BATCH_SIZE) {
+            List<Packet> batch = packets.subList(from, Math.min(packets.size(), from + BATCH_SIZE));
             List<Object> values = new ArrayList<>();
-            some.forEach(packet -> values.addAll(List.of(packet.to(), address, ++sent, packet.text())));
+            batch.forEach(packet -> values.addAll(List.of(packet.to(), address, ++sentCount, packet.text())));
             int unused = run(jdbc -> jdbc.update(
                     "insert into " + table + " (receiver, sender, packet_number, packet, sent_at) values "
                             + String.join(
                                     ", ",
                                     Collections.nCopies(
-                                            some.size(),
+                                            batch.size(),
                                             "(?, ?, ?, ?, " + Dialect.of(jdbc).now() + ")")),
                     values.toArray()));
         }
-        if (System.nanoTime() - sweepAt >= 0) {
-            sweepAt = System.nanoTime() + KEPT.toNanos();
+        if (System.nanoTime() - nextSweepAt >= 0) {
+            nextSweepAt = System.nanoTime() + RETENTION.toNanos();
             int unused = run(jdbc -> jdbc.update(
                     "delete from " + table + " where sent_at < "
                             + Dialect.of(jdbc).now() + " - ?",
-                    Sql.micros(KEPT)));
+                    Sql.micros(RETENTION)));
         }
     }
 
@@ -97,7 +97,7 @@ public final class TableMailbox implements Mailbox {
         int reads = 0;
         do {
             read();
-        } while (!afterSender.isEmpty() && ++reads < READS_OF_A_POLL);
+        } while (!afterSender.isEmpty() && ++reads < MAX_READS_PER_POLL);
         return true;
     }
 
@@ -109,11 +109,11 @@ public final class TableMailbox implements Mailbox {
         record Row(String sender, long number, String text) {}
         List<Row> rows = run(jdbc -> jdbc.query(
                 "select sender, packet_number, left(packet, " + Packet.MAXIMUM_LENGTH + ") from " + table
-                        + " where receiver = ? and sender > ? order by sender, packet_number limit " + AT_A_TIME,
+                        + " where receiver = ? and sender > ? order by sender, packet_number limit " + BATCH_SIZE,
                 (row, index) -> new Row(row.getString(1), row.getLong(2), String.valueOf(row.getString(3))),
                 address,
                 afterSender));
-        afterSender = rows.size() < AT_A_TIME ? "" : rows.get(AT_A_TIME - 1).sender;
+        afterSender = rows.size() < BATCH_SIZE ? "" : rows.get(BATCH_SIZE - 1).sender;
         Map<String, Long> last = new HashMap<>();
         for (Row row : rows) {
             last.put(row.sender, row.number);
@@ -134,12 +134,12 @@ public final class TableMailbox implements Mailbox {
     private <T> T run(Function<JdbcTemplate, T> statement) {
         try {
             return database.run(jdbc -> Objects.requireNonNull(jdbc.execute(
-                    (Connection connection) -> tables.explaining(connection, () -> statement.apply(jdbc)))));
+                    (Connection connection) -> tables.withErrorExplanation(connection, () -> statement.apply(jdbc)))));
         } catch (DataAccessException failure) {
-            RuntimeException explained = tables.refusal(failure, "");
+            RuntimeException explained = tables.translateFailure(failure, "");
             if (explained != failure && !hasWarned) {
                 hasWarned = true;
-                log.warn("{}Messages reach only instances with a direct link. {}", whyNeeded, explained.getMessage());
+                log.warn("{}Messages reach only instances with a direct link. {}", warningPrefix, explained.getMessage());
             }
             throw explained;
         }

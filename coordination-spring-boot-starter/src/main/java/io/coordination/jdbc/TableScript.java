@@ -43,7 +43,7 @@ public final class TableScript {
 
     /** {@return instructions for creating the table} */
     public String howToCreate() {
-        return "Create it with " + location() + "." + otherName(" Replace %s with %s in a copy of the script first.");
+        return "Create it with " + location() + "." + renameHint(" Replace %s with %s in a copy of the script first.");
     }
 
     /**
@@ -52,7 +52,7 @@ public final class TableScript {
      */
     String howToRepair() {
         return "Alter the table to match its definition in " + location() + "."
-                + otherName(" That script has %s in place of %s.");
+                + renameHint(" That script has %s in place of %s.");
     }
 
     boolean isForThisDatabase() {
@@ -65,7 +65,7 @@ public final class TableScript {
         return database == null ? path + ", adapted to your database" : path;
     }
 
-    private String otherName(String sentence) {
+    private String renameHint(String sentence) {
         return name.equals(nameInScript) ? "" : sentence.formatted(nameInScript, name);
     }
 }

@@ -7,7 +7,7 @@ package io.coordination.jdbc;
  * <ul>
  *   <li>The current holder extends its lease and keeps its token.
  *   <li>A free lock is granted to the caller, unless an earlier ticket is next and the lock has been free for less than
- *       {@link LeaseRow#RESERVATION}.
+ *       {@link LeaseRow#RESERVATION_MICROS}.
  *   <li>A rejected caller becomes the next in line if there is no other waiter. Otherwise the row records that there is
  *       a {@linkplain WaiterRows queue}.
  *   <li>If the next ticket has missed its reservation, other waiters may be dead too. The row then marks the queue as
@@ -49,31 +49,31 @@ record TakeRules(String table, String lastColumn, String lastValue, String now) 
      *     new row is the current time
      */
     static String changes(String held, String asked) {
-        String mine = "held.owner = asked.owner";
+        String sameOwner = "held.owner = asked.owner";
         String free =
                 "held.lease_until <= asked.token_base and (held.next_ticket = 0 or held.next_ticket >= asked.ticket"
-                        + " or held.lease_until + " + LeaseRow.RESERVATION + " <= asked.token_base)";
-        String granted = "(" + mine + " or " + free + ")";
+                        + " or held.lease_until + " + LeaseRow.RESERVATION_MICROS + " <= asked.token_base)";
+        String granted = "(" + sameOwner + " or " + free + ")";
         // The shorter condition saves time on databases that parse the statement on every execution
-        String isOwner = held.isEmpty() ? mine : granted;
-        String nextHasMissed = "not (" + mine + ") and held.next_ticket <> 0 and held.next_ticket < asked.ticket";
-        String nextIsDone = "(held.next_owner in ('', asked.owner) or " + nextHasMissed + ")";
+        String isOwner = held.isEmpty() ? sameOwner : granted;
+        String nextMissedReservation = "not (" + sameOwner + ") and held.next_ticket <> 0 and held.next_ticket < asked.ticket";
+        String clearsNext = "(held.next_owner in ('', asked.owner) or " + nextMissedReservation + ")";
         String becomesNext = "held.next_ticket = 0 and held.others_wait = 0";
-        String changes = "token_base = case when not (" + mine + ") and " + free
+        String changes = "token_base = case when not (" + sameOwner + ") and " + free
                 + " then greatest(held.token_base + 1, asked.token_base) else held.token_base end"
                 + ", others_wait = case when " + granted + " then case when held.others_wait >= " + LeaseRow.QUEUED
-                + " and " + nextHasMissed
+                + " and " + nextMissedReservation
                 + " then " + LeaseRow.UNTRUSTED
                 + " else held.others_wait end when held.others_wait = 0 and held.next_owner not in ('', asked.owner) then "
                 + LeaseRow.QUEUED
                 + " else held.others_wait end"
-                + ", next_owner = case when " + granted + " then case when " + nextIsDone
+                + ", next_owner = case when " + granted + " then case when " + clearsNext
                 + " then '' else held.next_owner end when " + becomesNext
                 + " then asked.owner else held.next_owner end"
                 + ", owner = case when " + granted + " then asked.owner else held.owner end"
                 + ", ticket = case when " + isOwner + " then asked.ticket else held.ticket end"
                 + ", thread = case when " + isOwner + " then asked.thread else held.thread end"
-                + ", next_ticket = case when " + isOwner + " then case when " + nextIsDone
+                + ", next_ticket = case when " + isOwner + " then case when " + clearsNext
                 + " then 0 else held.next_ticket end when " + becomesNext
                 + " then asked.ticket else held.next_ticket end"
                 + ", lease_until = case when " + isOwner

@@ -36,7 +36,7 @@ record WaiterRows(LockRows rows) {
                         waiter.id(),
                         "coordination-waiter",
                         waiter.lock(),
-                        rows.text(waiter.ticket()),
+                        rows.encode(waiter.ticket()),
                         waiter.ticket().micros(),
                         "",
                         0))

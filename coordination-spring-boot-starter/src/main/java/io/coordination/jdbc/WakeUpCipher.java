@@ -70,7 +70,7 @@ final class WakeUpCipher {
             }
             byte[] padded = cipher(Cipher.DECRYPT_MODE, bytes).doFinal(bytes, NONCE_BYTES, bytes.length - NONCE_BYTES);
             return Optional.of(new String(padded, StandardCharsets.UTF_8).replace("\0", ""));
-        } catch (GeneralSecurityException | IllegalArgumentException foreign) {
+        } catch (GeneralSecurityException | IllegalArgumentException undecryptable) {
             return Optional.empty();
         }
     }

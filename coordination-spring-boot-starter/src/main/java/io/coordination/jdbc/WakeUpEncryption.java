@@ -30,7 +30,7 @@ final class WakeUpEncryption {
     private final String table;
     private volatile @Nullable WakeUpCipher cipher;
     private volatile boolean mayBeOutdated;
-    private volatile long mayRereadAt = System.nanoTime();
+    private volatile long nextRereadAt = System.nanoTime();
 
     private WakeUpEncryption(LockTable table) {
         this.table = table.name();
@@ -46,9 +46,9 @@ final class WakeUpEncryption {
     void readKeyIfNeeded(JdbcOperations jdbc) {
         if (cipher == null) {
             cipher = new WakeUpCipher(readOrCreateKey(jdbc));
-        } else if (mayBeOutdated && System.nanoTime() - mayRereadAt >= 0) {
+        } else if (mayBeOutdated && System.nanoTime() - nextRereadAt >= 0) {
             mayBeOutdated = false;
-            mayRereadAt = System.nanoTime() + REREAD_INTERVAL;
+            nextRereadAt = System.nanoTime() + REREAD_INTERVAL;
             cipher = new WakeUpCipher(readOrCreateKey(jdbc));
         }
     }
@@ -61,12 +61,12 @@ final class WakeUpEncryption {
     }
 
     private Optional<String> decrypt(String encrypted) {
-        WakeUpCipher known = cipher;
-        if (known == null) {
+        WakeUpCipher currentCipher = cipher;
+        if (currentCipher == null) {
             // This instance has not requested any lock yet
             return Optional.empty();
         }
-        Optional<String> text = known.decrypt(encrypted);
+        Optional<String> text = currentCipher.decrypt(encrypted);
         if (text.isEmpty()) {
             mayBeOutdated = true;
         }
@@ -79,7 +79,7 @@ final class WakeUpEncryption {
             // The maximum token base prevents all versions of the starter from sweeping the row
             jdbc.update(
                     "insert into " + table + " (" + TakeRules.COLUMNS + ") values (?, ?, ?, '', 0, '', ?, 0, '', 0, 0)"
-                            + Dialect.of(jdbc).unlessPresent(),
+                            + Dialect.of(jdbc).ignoreDuplicateClause(),
                     ROW,
                     ROW,
                     WakeUpCipher.newKey(),

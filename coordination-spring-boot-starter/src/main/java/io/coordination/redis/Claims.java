@@ -14,22 +14,22 @@ final class Claims {
 
     private Claims() {}
 
-    static List<String> plain(LeaseRequest request) {
+    static List<String> acquireArguments(LeaseRequest request) {
         return List.of(request.ticket().toString(), request.holder().thread(), micros(request.lease()));
     }
 
-    static List<String> search(LeaseRequest request) {
+    static List<String> searchArguments(LeaseRequest request) {
         Permit first = request.permit();
-        return first == null ? search(request, 0, 0) : search(request, first.number(), first.limit());
+        return first == null ? searchArguments(request, 0, 0) : searchArguments(request, first.number(), first.limit());
     }
 
     /** Treats a permit as a lock with a single permit, so that the script accesses no other key. */
-    static List<String> searchOfOneKey(LeaseRequest request) {
-        return search(request, 0, request.permit() == null ? 0 : 1);
+    static List<String> singleKeySearchArguments(LeaseRequest request) {
+        return searchArguments(request, 0, request.permit() == null ? 0 : 1);
     }
 
-    private static List<String> search(LeaseRequest request, int first, int limit) {
-        List<String> arguments = new ArrayList<>(plain(request));
+    private static List<String> searchArguments(LeaseRequest request, int first, int limit) {
+        List<String> arguments = new ArrayList<>(acquireArguments(request));
         arguments.add(Integer.toString(first));
         arguments.add(Integer.toString(limit));
         return arguments;
@@ -55,13 +55,13 @@ final class Claims {
     }
 
     private static AcquireAnswer.Busy busy(List<?> values) {
-        Duration askAgain = Duration.of((Long) values.get(0), ChronoUnit.MICROS);
+        Duration retryAfter = Duration.of((Long) values.get(0), ChronoUnit.MICROS);
         if (values.size() == 1) {
-            return new AcquireAnswer.Busy(askAgain, null);
+            return new AcquireAnswer.Busy(retryAfter, null);
         }
         String holder = String.valueOf(values.get(1));
         return new AcquireAnswer.Busy(
-                askAgain, holder + " (" + values.get(2) + ")", LockStatus.Elsewhere.read(holder, (Long) values.get(3)));
+                retryAfter, holder + " (" + values.get(2) + ")", LockStatus.Elsewhere.read(holder, (Long) values.get(3)));
     }
 
     static String micros(Duration duration) {

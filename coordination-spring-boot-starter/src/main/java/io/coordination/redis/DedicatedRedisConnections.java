@@ -38,14 +38,14 @@ public final class DedicatedRedisConnections implements RedisConnectionFactory, 
     private final FactoryRestart restart;
 
     /** Creates connections with the settings of the application's factory. */
-    public DedicatedRedisConnections(RedisConnectionFactory application) {
-        this(application, JedisAccess.copy(application), false);
+    public DedicatedRedisConnections(RedisConnectionFactory applicationFactory) {
+        this(applicationFactory, JedisAccess.copy(applicationFactory), false);
     }
 
     private DedicatedRedisConnections(
-            RedisConnectionFactory application, @Nullable RedisConnectionFactory copy, boolean isImplicit) {
+            RedisConnectionFactory applicationFactory, @Nullable RedisConnectionFactory copy, boolean isImplicit) {
         this.isImplicit = isImplicit;
-        this.factory = copy == null ? application : copy;
+        this.factory = copy == null ? applicationFactory : copy;
         this.ownFactory = (DisposableBean) copy;
         this.restart = new FactoryRestart(factory);
         this.calls = newDriver();
@@ -89,13 +89,13 @@ public final class DedicatedRedisConnections implements RedisConnectionFactory, 
 
     /** Creates a driver, which the caller must close. */
     RedisDriver newDriver() {
-        return HAS_LETTUCE && factory instanceof LettuceConnectionFactory lettuce && connectsAsUsual(lettuce)
+        return HAS_LETTUCE && factory instanceof LettuceConnectionFactory lettuce && usesDefaultGetConnection(lettuce)
                 ? new LettuceDriver(lettuce, restart)
                 : new TemplateDriver(this);
     }
 
     /** A subclass that overrides {@code getConnection} may connect to a different database than its native client. */
-    private static boolean connectsAsUsual(LettuceConnectionFactory factory) {
+    private static boolean usesDefaultGetConnection(LettuceConnectionFactory factory) {
         return ClassUtils.getMethod(ClassUtils.getUserClass(factory), "getConnection")
                         .getDeclaringClass()
                 == LettuceConnectionFactory.class;

@@ -22,7 +22,7 @@ record Eviction(String policy, long keys) {
             String policy = redis.info("memory").stream()
                     .filter(server -> !server.getProperty("maxmemory", "0").equals("0"))
                     .map(server -> server.getProperty("maxmemory_policy", NONE))
-                    .filter(each -> !each.equals(NONE))
+                    .filter(serverPolicy -> !serverPolicy.equals(NONE))
                     // The allkeys-* policies evict more than the volatile-* policies
                     .min(Comparator.naturalOrder())
                     .orElse(NONE);
@@ -38,12 +38,12 @@ record Eviction(String policy, long keys) {
     }
 
     /** Leases, unlike states, are keys with an expiration, so every policy except {@code noeviction} can evict them. */
-    boolean removesLeases() {
+    boolean evictsLeases() {
         return !policy.equals(NONE);
     }
 
     /** Whether a missing state may have been evicted. */
-    boolean mayHaveRemovedStates() {
+    boolean mayHaveEvictedStates() {
         return policy.startsWith("allkeys") && keys > 0;
     }
 }

@@ -15,7 +15,7 @@ final class FactoryRestart implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
 
     private final RedisConnectionFactory factory;
-    private final ReentrantLock starting = new ReentrantLock();
+    private final ReentrantLock startLock = new ReentrantLock();
     private volatile boolean isAllowed;
     private volatile boolean hasStarted;
 
@@ -36,7 +36,7 @@ final class FactoryRestart implements AutoCloseable {
         if (!isAllowed || !(factory instanceof Lifecycle lifecycle)) {
             return;
         }
-        starting.lock();
+        startLock.lock();
         try {
             if (isAllowed && !lifecycle.isRunning()) {
                 log.debug(
@@ -45,7 +45,7 @@ final class FactoryRestart implements AutoCloseable {
                 lifecycle.start();
             }
         } finally {
-            starting.unlock();
+            startLock.unlock();
         }
     }
 

@@ -28,7 +28,7 @@ final class JedisAccess {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
 
-    private static final boolean IS_THERE =
+    private static final boolean JEDIS_PRESENT =
             ClassUtils.isPresent("redis.clients.jedis.Jedis", JedisAccess.class.getClassLoader());
 
     private JedisAccess() {}
@@ -38,18 +38,18 @@ final class JedisAccess {
      * factory.
      */
     static @Nullable RedisConnectionFactory copy(RedisConnectionFactory factory) {
-        return IS_THERE ? Native.copy(factory) : null;
+        return JEDIS_PRESENT ? Native.copy(factory) : null;
     }
 
     /** Runs the invocations in one cluster pipeline and returns the replies of those that succeeded. */
     static Map<Invocation, List<?>> pipeline(
             RedisConnectionFactory factory, Script script, List<Invocation> invocations) {
-        return IS_THERE ? Native.pipeline(factory, script, invocations) : Map.of();
+        return JEDIS_PRESENT ? Native.pipeline(factory, script, invocations) : Map.of();
     }
 
     /** Closes the socket to abort a blocked read. */
     static void disconnect(RedisConnection connection) {
-        if (IS_THERE) {
+        if (JEDIS_PRESENT) {
             Native.disconnect(connection);
         }
     }
@@ -102,15 +102,15 @@ final class JedisAccess {
             } catch (RuntimeException failure) {
                 log.debug("A pipeline failed. Scripts without a reply will be sent individually.", failure);
             }
-            Map<Invocation, List<?>> answers = new HashMap<>();
+            Map<Invocation, List<?>> replies = new HashMap<>();
             responses.forEach((invocation, response) -> {
                 try {
-                    answers.put(invocation, (List<?>) response.get());
+                    replies.put(invocation, (List<?>) response.get());
                 } catch (RuntimeException failure) {
                     log.trace("A pipelined script failed and will be sent individually.", failure);
                 }
             });
-            return answers;
+            return replies;
         }
 
         /** Uses reflection because the declared return type changed in Jedis 7. */

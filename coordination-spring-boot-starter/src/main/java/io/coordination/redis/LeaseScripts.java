@@ -26,7 +26,7 @@ import org.springframework.dao.InvalidDataAccessApiUsageException;
 final class LeaseScripts implements LeaseBatches {
 
     /** Redis serves no other client while a script runs. A script with this many locks takes about two milliseconds. */
-    private static final int LOCKS_IN_A_SCRIPT = 250;
+    private static final int MAX_LOCKS_PER_SCRIPT = 250;
 
     private static final Script ACQUIRE = Script.read("batch", "take", "acquire");
     private static final Script SEARCH = Script.read("batch", "take", "permit");
@@ -43,7 +43,7 @@ final class LeaseScripts implements LeaseBatches {
     private final int replicas;
 
     /** The driver used to wait for replicas, or null if waiting is disabled. */
-    private final @Nullable RedisDriver replicated;
+    private final @Nullable RedisDriver replicationDriver;
 
     /** @param channel the channel on which wake-ups are published */
     LeaseScripts(DedicatedRedisConnections connections, String prefix, String channel, int replicas) {
@@ -51,47 +51,47 @@ final class LeaseScripts implements LeaseBatches {
         this.connections = connections;
         this.prefix = prefix;
         this.replicas = replicas;
-        this.replicated = replicas > 0 ? connections.newDriver() : null;
+        this.replicationDriver = replicas > 0 ? connections.newDriver() : null;
     }
 
     @Override
     public boolean isAsynchronous() {
         return !connections.isImplicit()
-                && replicated == null
+                && replicationDriver == null
                 && connections.calls().isAsynchronous();
     }
 
     @Override
     public List<CompletableFuture<AcquireAnswer>> acquire(List<LeaseRequest> requests) {
         if (requests.stream().allMatch(request -> request.permit() == null)) {
-            return take(ACQUIRE, requests, Claims::plain);
+            return take(ACQUIRE, requests, Claims::acquireArguments);
         }
         if (!connections.calls().isCluster()) {
-            return take(SEARCH, requests, Claims::search);
+            return take(SEARCH, requests, Claims::searchArguments);
         }
-        List<CompletableFuture<AcquireAnswer>> answers = take(SEARCH, requests, Claims::searchOfOneKey);
+        List<CompletableFuture<AcquireAnswer>> answers = take(SEARCH, requests, Claims::singleKeySearchArguments);
         return IntStream.range(0, requests.size())
-                .mapToObj(i -> answers.get(i).thenCompose(answer -> orOtherPermit(requests.get(i), answer)))
+                .mapToObj(i -> answers.get(i).thenCompose(answer -> tryOtherPermits(requests.get(i), answer)))
                 .toList();
     }
 
     private List<CompletableFuture<AcquireAnswer>> take(
             Script script, List<LeaseRequest> requests, Function<LeaseRequest, List<String>> arguments) {
         List<Invocation> invocations = invocations(requests, LeaseRequest::resource, arguments);
-        if (replicated == null) {
+        if (replicationDriver == null) {
             return answers(requests, invocations, run(connections.calls(), script, invocations), Claims::answer);
         }
-        RedisDriver.Replicated result = replicated.runAndAwaitReplicas(script, invocations, replicas);
+        RedisDriver.Replicated result = replicationDriver.runAndAwaitReplicas(script, invocations, replicas);
         List<CompletableFuture<AcquireAnswer>> answers =
                 answers(requests, invocations, result.answers(), Claims::answer);
-        return result.replicas() >= replicas ? answers : withoutGrants(requests, answers, result.replicas());
+        return result.replicas() >= replicas ? answers : revokeGrants(requests, answers, result.replicas());
     }
 
     /**
      * In a cluster, the permits of a lock are in different slots. If the first permit is busy, one round trip therefore
      * checks all the others, and a second one acquires a free permit.
      */
-    private CompletableFuture<AcquireAnswer> orOtherPermit(LeaseRequest request, AcquireAnswer answer) {
+    private CompletableFuture<AcquireAnswer> tryOtherPermits(LeaseRequest request, AcquireAnswer answer) {
         Permit first = request.permit();
         if (first == null || !(answer instanceof AcquireAnswer.NoFreePermit)) {
             return CompletableFuture.completedFuture(answer);
@@ -104,25 +104,25 @@ final class LeaseScripts implements LeaseBatches {
         for (int i = 0; i < others.size(); i++) {
             Permit other = others.get(i);
             CompletableFuture<Boolean> isFree = areFree.get(i);
-            result = result.thenCompose(before -> before instanceof AcquireAnswer.PermitGranted
-                    ? CompletableFuture.completedFuture(before)
+            result = result.thenCompose(previous -> previous instanceof AcquireAnswer.PermitGranted
+                    ? CompletableFuture.completedFuture(previous)
                     : isFree.thenCompose(free -> free
-                            ? take(SEARCH, List.of(beginningAt(other, request)), Claims::searchOfOneKey)
+                            ? take(SEARCH, List.of(startingAt(other, request)), Claims::singleKeySearchArguments)
                                     .get(0)
-                            : CompletableFuture.completedFuture(before)));
+                            : CompletableFuture.completedFuture(previous)));
         }
         return result;
     }
 
-    private static LeaseRequest beginningAt(Permit permit, LeaseRequest request) {
+    private static LeaseRequest startingAt(Permit permit, LeaseRequest request) {
         return new LeaseRequest(
                 permit.resource(), request.ticket(), request.lease(), request.holder(), request.sentAt(), permit);
     }
 
     /** Releases the leases that too few replicas have acknowledged, and fails their requests. */
-    private List<CompletableFuture<AcquireAnswer>> withoutGrants(
-            List<LeaseRequest> requests, List<CompletableFuture<AcquireAnswer>> answers, long reached) {
-        List<CompletableFuture<AcquireAnswer>> rest = new ArrayList<>(answers);
+    private List<CompletableFuture<AcquireAnswer>> revokeGrants(
+            List<LeaseRequest> requests, List<CompletableFuture<AcquireAnswer>> answers, long acknowledged) {
+        List<CompletableFuture<AcquireAnswer>> results = new ArrayList<>(answers);
         List<LeaseRelease> releases = new ArrayList<>();
         for (int i = 0; i < requests.size(); i++) {
             LeaseRequest request = requests.get(i);
@@ -131,13 +131,13 @@ final class LeaseScripts implements LeaseBatches {
                     .join();
             if (granted != null) {
                 releases.add(new LeaseRelease(granted, request.ticket()));
-                rest.set(
+                results.set(
                         i,
-                        CompletableFuture.failedFuture(new IllegalStateException("Only " + reached + " of " + replicas + " replicas acknowledged the lease on " + granted + ", so it was released. See coordination.redis.wait-replicas.")));
+                        CompletableFuture.failedFuture(new IllegalStateException("Only " + acknowledged + " of " + replicas + " replicas acknowledged the lease on " + granted + ", so it was released. See coordination.redis.wait-replicas.")));
             }
         }
         release(releases).forEach(RedisDriver::await);
-        return rest;
+        return results;
     }
 
     private static @Nullable Resource granted(LeaseRequest request, @Nullable AcquireAnswer answer) {
@@ -148,7 +148,7 @@ final class LeaseScripts implements LeaseBatches {
     }
 
     AcquireAnswer.@Nullable Granted reacquire(Ticket released, LeaseRequest request) {
-        if (replicated != null) {
+        if (replicationDriver != null) {
             return null;
         }
         long base = (Long) connections
@@ -220,8 +220,8 @@ final class LeaseScripts implements LeaseBatches {
     }
 
     void close() {
-        if (replicated != null) {
-            replicated.close();
+        if (replicationDriver != null) {
+            replicationDriver.close();
         }
         if (connections.isImplicit()) {
             connections.close();
@@ -238,7 +238,7 @@ final class LeaseScripts implements LeaseBatches {
 
     private <R> List<Invocation> invocations(
             List<R> requests, Function<R, Resource> resource, Function<R, List<String>> arguments) {
-        int size = connections.calls().isCluster() ? 1 : LOCKS_IN_A_SCRIPT;
+        int size = connections.calls().isCluster() ? 1 : MAX_LOCKS_PER_SCRIPT;
         List<Invocation> invocations = new ArrayList<>();
         for (int from = 0; from < requests.size(); from += size) {
             Invocation invocation = new Invocation(new ArrayList<>(), new ArrayList<>(List.of(channel)));
@@ -260,15 +260,15 @@ final class LeaseScripts implements LeaseBatches {
         List<CompletableFuture<A>> answers = new ArrayList<>(requests.size());
         for (int i = 0; i < invocations.size(); i++) {
             List<String> keys = invocations.get(i).keys();
-            for (int place = 0; place < keys.size(); place++) {
-                int index = place;
+            for (int position = 0; position < keys.size(); position++) {
+                int index = position;
                 R request = requests.get(answers.size());
-                answers.add(results.get(i).thenApply(all -> {
-                    if (all.get(index) instanceof String error) {
+                answers.add(results.get(i).thenApply(replies -> {
+                    if (replies.get(index) instanceof String error) {
                         throw new InvalidDataAccessApiUsageException(
                                 "Redis rejected a command on " + keys.get(index) + ": " + error);
                     }
-                    return read.apply(request, all.get(index));
+                    return read.apply(request, replies.get(index));
                 }));
             }
         }

@@ -28,7 +28,7 @@ import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactor
 final class LettuceConnector {
 
     /** @param onClose releases any other resources associated with the connection */
-    record Open(
+    record OpenConnection(
             StatefulConnection<byte[], byte[]> connection,
             RedisClusterAsyncCommands<byte[], byte[]> commands,
             Runnable onClose) {
@@ -49,9 +49,9 @@ final class LettuceConnector {
      * Connects in the background, because Lettuce waits for an unresponsive server for the full command timeout, one
      * minute by default.
      */
-    private final Executor connecting = Workers.onDemand("coordination-redis-connect");
+    private final Executor connectExecutor = Workers.onDemand("coordination-redis-connect");
 
-    private final Executor afterASecond = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, connecting);
+    private final Executor delayedExecutor = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, connectExecutor);
     private final AtomicBoolean isRefreshing = new AtomicBoolean();
 
     LettuceConnector(LettuceConnectionFactory factory, FactoryRestart restart) {
@@ -73,13 +73,13 @@ final class LettuceConnector {
     }
 
     /** Completes within the timeout. */
-    CompletableFuture<Open> connect() {
-        return inTime(this::open, Open::close);
+    CompletableFuture<OpenConnection> connect() {
+        return openWithTimeout(this::open, OpenConnection::close);
     }
 
     /** Completes within the timeout. */
     CompletableFuture<StatefulRedisPubSubConnection<byte[], byte[]>> connectToSubscribe() {
-        return inTime(
+        return openWithTimeout(
                 () -> factory.getRequiredNativeClient() instanceof RedisClusterClient cluster
                         ? cluster.connectPubSub(ByteArrayCodec.INSTANCE)
                         : ((RedisClient) factory.getRequiredNativeClient()).connectPubSub(ByteArrayCodec.INSTANCE),
@@ -91,22 +91,22 @@ final class LettuceConnector {
         if (factory.isRunning()
                 && factory.getNativeClient() instanceof RedisClusterClient cluster
                 && isRefreshing.compareAndSet(false, true)) {
-            Object unused = CompletableFuture.runAsync(cluster::refreshPartitions, afterASecond)
+            Object unused = CompletableFuture.runAsync(cluster::refreshPartitions, delayedExecutor)
                     .whenComplete((done, failure) -> isRefreshing.set(false));
         }
     }
 
-    private Open open() {
+    private OpenConnection open() {
         restart.startIfStopped();
         AbstractRedisClient client = factory.getRequiredNativeClient();
         if (client instanceof RedisClusterClient cluster) {
             StatefulRedisClusterConnection<byte[], byte[]> connection = cluster.connect(ByteArrayCodec.INSTANCE);
-            return new Open(connection, connection.async(), () -> {});
+            return new OpenConnection(connection, connection.async(), () -> {});
         }
         try {
             StatefulRedisConnection<byte[], byte[]> connection =
                     ((RedisClient) client).connect(ByteArrayCodec.INSTANCE);
-            return new Open(connection, connection.async(), () -> {});
+            return new OpenConnection(connection, connection.async(), () -> {});
         } catch (IllegalStateException withoutAddress) {
             return openThroughFactory();
         }
@@ -117,18 +117,18 @@ final class LettuceConnector {
      * factory uses a dedicated connection for each pipeline.
      */
     @SuppressWarnings({"unchecked", "deprecation"})
-    private Open openThroughFactory() {
+    private OpenConnection openThroughFactory() {
         RedisConnection pipeline = factory.getConnection();
         pipeline.openPipeline();
         RedisAsyncCommands<byte[], byte[]> commands =
                 (RedisAsyncCommands<byte[], byte[]>) pipeline.getNativeConnection();
-        return new Open(commands.getStatefulConnection(), commands, () -> connecting.execute(pipeline::close));
+        return new OpenConnection(commands.getStatefulConnection(), commands, () -> connectExecutor.execute(pipeline::close));
     }
 
-    private <T> CompletableFuture<T> inTime(Supplier<T> open, Consumer<T> closeIfLate) {
+    private <T> CompletableFuture<T> openWithTimeout(Supplier<T> open, Consumer<T> closeIfLate) {
         CompletableFuture<T> result =
                 new CompletableFuture<T>().orTimeout(RedisDriver.TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-        connecting.execute(() -> {
+        connectExecutor.execute(() -> {
             try {
                 T opened = open.get();
                 if (!result.complete(opened)) {

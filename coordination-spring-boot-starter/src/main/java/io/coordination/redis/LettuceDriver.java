@@ -1,6 +1,6 @@
 package io.coordination.redis;
 
-import io.coordination.redis.LettuceConnector.Open;
+import io.coordination.redis.LettuceConnector.OpenConnection;
 import io.coordination.redis.RedisDriver.Invocation;
 import io.lettuce.core.RedisCommandExecutionException;
 import io.lettuce.core.RedisCommandTimeoutException;
@@ -39,15 +39,15 @@ import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactor
  */
 final class LettuceDriver implements RedisDriver {
 
-    private static final Duration REPLICATION = Duration.ofSeconds(1);
+    private static final Duration REPLICATION_TIMEOUT = Duration.ofSeconds(1);
 
     private final LettuceConnectionFactory factory;
     private final LettuceConnector connector;
 
     /** The current connection attempt, or null before the first call and after a failure. */
-    private final AtomicReference<@Nullable CompletableFuture<Open>> current = new AtomicReference<>();
+    private final AtomicReference<@Nullable CompletableFuture<OpenConnection>> current = new AtomicReference<>();
 
-    private final ReentrantLock opening = new ReentrantLock();
+    private final ReentrantLock connectLock = new ReentrantLock();
 
     LettuceDriver(LettuceConnectionFactory factory, FactoryRestart restart) {
         this.factory = factory;
@@ -68,32 +68,32 @@ final class LettuceDriver implements RedisDriver {
     public List<CompletableFuture<List<?>>> run(Script script, List<Invocation> invocations) {
         CompletableFuture<List<CompletableFuture<List<?>>>> sent = open().handle((open, failure) -> {
             if (failure != null) {
-                throw translated(cause(failure));
+                throw translate(cause(failure));
             }
             return run(open, script, invocations);
         });
         return IntStream.range(0, invocations.size())
-                .mapToObj(i -> sent.thenCompose(answers -> answers.get(i)))
+                .mapToObj(i -> sent.thenCompose(replies -> replies.get(i)))
                 .toList();
     }
 
-    private List<CompletableFuture<List<?>>> run(Open open, Script script, List<Invocation> invocations) {
+    private List<CompletableFuture<List<?>>> run(OpenConnection open, Script script, List<Invocation> invocations) {
         List<CompletableFuture<List<Object>>> sent =
                 invocations.stream().map(each -> send(open, script, each)).toList();
         Object unused = withTimeout(CompletableFuture.allOf(sent.toArray(CompletableFuture<?>[]::new)))
                 .whenComplete((all, failure) -> {
                     if (failure instanceof TimeoutException) {
-                        sent.forEach(answer -> answer.completeExceptionally(failure));
+                        sent.forEach(reply -> reply.completeExceptionally(failure));
                     }
                 });
         return sent.stream()
-                .map(answer -> checked(open, answer).<List<?>>thenApply(LettuceDriver::decoded))
+                .map(reply -> handleFailure(open, reply).<List<?>>thenApply(LettuceDriver::decode))
                 .toList();
     }
 
-    private static CompletableFuture<List<Object>> send(Open open, Script script, Invocation invocation) {
-        byte[][] keys = encoded(invocation.keys());
-        byte[][] arguments = encoded(invocation.arguments());
+    private static CompletableFuture<List<Object>> send(OpenConnection open, Script script, Invocation invocation) {
+        byte[][] keys = encode(invocation.keys());
+        byte[][] arguments = encode(invocation.arguments());
         return open.commands()
                 .<List<Object>>evalsha(script.text().getSha1(), ScriptOutputType.MULTI, keys, arguments)
                 .toCompletableFuture()
@@ -105,39 +105,39 @@ final class LettuceDriver implements RedisDriver {
 
     @Override
     public List<Properties> info(String section) {
-        Open open = translated(open());
-        Stream<? extends CompletionStage<String>> answers =
+        OpenConnection open = translate(open());
+        Stream<? extends CompletionStage<String>> replies =
                 open.commands() instanceof RedisAdvancedClusterAsyncCommands<byte[], byte[]> cluster
                         ? cluster.upstream().commands().info(section).stream()
                         : Stream.of(open.commands().info(section));
-        return answers.map(answer -> Converters.toProperties(await(open, answer)))
+        return replies.map(reply -> Converters.toProperties(await(open, reply)))
                 .toList();
     }
 
     @Override
     public Replicated runAndAwaitReplicas(Script script, List<Invocation> invocations, int replicas) {
         if (isCluster()) {
-            throw RedisDriver.withoutReplicas();
+            throw RedisDriver.replicaWaitUnsupported();
         }
         // WAIT counts the replicas that acknowledged the writes of the same connection
-        Open open = translated(open());
-        List<CompletableFuture<List<?>>> answers = run(open, script, invocations);
+        OpenConnection open = translate(open());
+        List<CompletableFuture<List<?>>> replies = run(open, script, invocations);
         // A script that Redis has not cached yet is resent, and would otherwise arrive after the WAIT
-        answers.forEach(answer -> answer.handle((result, failure) -> true).join());
+        replies.forEach(reply -> reply.handle((result, failure) -> true).join());
         return new Replicated(
-                answers, await(open, open.commands().waitForReplication(replicas, REPLICATION.toMillis())));
+                replies, await(open, open.commands().waitForReplication(replicas, REPLICATION_TIMEOUT.toMillis())));
     }
 
     @Override
-    public Listening listen(String channel, Consumer<String> receiver) {
-        StatefulRedisPubSubConnection<byte[], byte[]> connection = translated(connector.connectToSubscribe());
-        Listening listening = new Listening() {
+    public ChannelSubscription listen(String channel, Consumer<String> receiver) {
+        StatefulRedisPubSubConnection<byte[], byte[]> connection = translate(connector.connectToSubscribe());
+        ChannelSubscription subscription = new ChannelSubscription() {
             private final AtomicBoolean isClosing = new AtomicBoolean();
             private final CompletableFuture<Boolean> closed = new CompletableFuture<>();
 
             @Override
             public void ping() {
-                Object unused = translated(withTimeout(connection.async().ping()));
+                Object unused = translate(withTimeout(connection.async().ping()));
             }
 
             @Override
@@ -158,28 +158,28 @@ final class LettuceDriver implements RedisDriver {
             }
         });
         try {
-            Object unused = translated(withTimeout(connection.async().subscribe(encoded(List.of(channel))))
+            Object unused = translate(withTimeout(connection.async().subscribe(encode(List.of(channel))))
                     .thenApply(done -> true));
-            return listening;
+            return subscription;
         } catch (RuntimeException refused) {
-            listening.close();
+            subscription.close();
             throw refused;
         }
     }
 
     @Override
     public void close() {
-        CompletableFuture<Open> last = current.getAndSet(null);
+        CompletableFuture<OpenConnection> last = current.getAndSet(null);
         if (last != null) {
-            Object unused = last.thenAccept(Open::close);
+            Object unused = last.thenAccept(OpenConnection::close);
         }
     }
 
     /** Returns the current connection, opening one if necessary. Concurrent callers share one connection attempt. */
-    private CompletableFuture<Open> open() {
-        opening.lock();
+    private CompletableFuture<OpenConnection> open() {
+        connectLock.lock();
         try {
-            CompletableFuture<Open> attempt = current.get();
+            CompletableFuture<OpenConnection> attempt = current.get();
             if (attempt == null
                     || attempt.isCompletedExceptionally()
                     || (attempt.isDone() && !attempt.join().connection().isOpen())) {
@@ -189,35 +189,35 @@ final class LettuceDriver implements RedisDriver {
             }
             return attempt;
         } finally {
-            opening.unlock();
+            connectLock.unlock();
         }
     }
 
-    private <T> T await(Open open, CompletionStage<T> answer) {
-        return RedisDriver.await(checked(open, withTimeout(answer)));
+    private <T> T await(OpenConnection open, CompletionStage<T> reply) {
+        return RedisDriver.await(handleFailure(open, withTimeout(reply)));
     }
 
     /**
      * Discards the connection if it times out or points to a replica. In a cluster, one server that refuses connections
      * must not fail the calls to the other servers.
      */
-    private <T> CompletableFuture<T> checked(Open open, CompletableFuture<T> answer) {
-        return answer.exceptionally(wrapped -> {
+    private <T> CompletableFuture<T> handleFailure(OpenConnection open, CompletableFuture<T> reply) {
+        return reply.exceptionally(wrapped -> {
             Throwable failure = cause(wrapped);
             if (failure instanceof TimeoutException
                     || failure instanceof RedisCommandTimeoutException
                     || String.valueOf(failure.getMessage()).contains("READONLY")) {
-                giveUp(open);
+                discard(open);
             }
             if (!(failure instanceof RedisCommandExecutionException)) {
                 connector.refreshTopology();
             }
-            throw translated(failure);
+            throw translate(failure);
         });
     }
 
-    private void giveUp(Open failed) {
-        CompletableFuture<Open> attempt = current.get();
+    private void discard(OpenConnection failed) {
+        CompletableFuture<OpenConnection> attempt = current.get();
         if (attempt != null
                 && !attempt.isCompletedExceptionally()
                 && failed.equals(attempt.getNow(null))
@@ -226,44 +226,44 @@ final class LettuceDriver implements RedisDriver {
         }
     }
 
-    private <T> T translated(CompletableFuture<T> answer) {
+    private <T> T translate(CompletableFuture<T> reply) {
         try {
-            return answer.join();
+            return reply.join();
         } catch (CompletionException | CancellationException failure) {
-            throw translated(cause(failure));
+            throw translate(cause(failure));
         }
     }
 
-    private RuntimeException translated(Throwable failure) {
+    private RuntimeException translate(Throwable failure) {
         if (failure instanceof TimeoutException) {
             return new QueryTimeoutException("Redis did not respond within " + TIMEOUT.toSeconds() + " s.", failure);
         }
-        RuntimeException known =
+        RuntimeException translatedFailure =
                 failure instanceof RuntimeException thrown ? factory.translateExceptionIfPossible(thrown) : null;
-        return known != null ? known : new RedisSystemException("Redis call failed: " + failure, failure);
+        return translatedFailure != null ? translatedFailure : new RedisSystemException("Redis call failed: " + failure, failure);
     }
 
     private static Throwable cause(Throwable failure) {
         return failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
     }
 
-    private static <T> CompletableFuture<T> withTimeout(CompletionStage<T> answer) {
-        return answer.toCompletableFuture()
+    private static <T> CompletableFuture<T> withTimeout(CompletionStage<T> reply) {
+        return reply.toCompletableFuture()
                 .thenApply(Function.identity())
                 .orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    private static byte[][] encoded(List<String> texts) {
+    private static byte[][] encode(List<String> texts) {
         byte[][] bytes = new byte[texts.size()][];
         Arrays.setAll(bytes, i -> texts.get(i).getBytes(StandardCharsets.UTF_8));
         return bytes;
     }
 
-    private static List<?> decoded(List<?> answer) {
-        return answer.stream()
+    private static List<?> decode(List<?> reply) {
+        return reply.stream()
                 .map(each -> each instanceof byte[] text
                         ? new String(text, StandardCharsets.UTF_8)
-                        : each instanceof List<?> list ? decoded(list) : each)
+                        : each instanceof List<?> list ? decode(list) : each)
                 .toList();
     }
 }

@@ -23,7 +23,7 @@ interface RedisDriver extends AutoCloseable {
     record Replicated(List<CompletableFuture<List<?>>> answers, long replicas) {}
 
     /** A subscription on a dedicated connection. */
-    interface Listening extends AutoCloseable {
+    interface ChannelSubscription extends AutoCloseable {
 
         /** Throws an exception if Redis does not respond on this connection. */
         void ping();
@@ -33,15 +33,15 @@ interface RedisDriver extends AutoCloseable {
     }
 
     /** Waits for a call and returns its reply, or throws its failure. */
-    static <T> T await(CompletableFuture<T> answer) {
+    static <T> T await(CompletableFuture<T> reply) {
         try {
-            return answer.join();
+            return reply.join();
         } catch (CompletionException failed) {
             throw failed.getCause() instanceof RuntimeException cause ? cause : failed;
         }
     }
 
-    static IllegalStateException withoutReplicas() {
+    static IllegalStateException replicaWaitUnsupported() {
         return new IllegalStateException(
                 "coordination.redis.wait-replicas requires Lettuce, which Spring Boot uses by default," + " and is not supported with Redis Cluster.");
     }
@@ -74,11 +74,11 @@ interface RedisDriver extends AutoCloseable {
      * driver serves no other calls in the meantime.
      */
     default Replicated runAndAwaitReplicas(Script script, List<Invocation> invocations, int replicas) {
-        throw withoutReplicas();
+        throw replicaWaitUnsupported();
     }
 
     /** Returns when Redis has confirmed the subscription. The receiver must not block. */
-    Listening listen(String channel, Consumer<String> receiver);
+    ChannelSubscription listen(String channel, Consumer<String> receiver);
 
     @Override
     void close();

@@ -33,16 +33,16 @@ public final class RedisJobStore implements JobStore {
 
     @Override
     public Rows read(List<String> jobs) {
-        List<String> answer = fields("row:", jobs);
+        List<String> reply = fields("row:", jobs);
         Map<String, Row> rows = new HashMap<>();
         for (int i = 0; i < jobs.size(); i++) {
-            Matcher row = ROW.matcher(answer.get(i + 2));
+            Matcher row = ROW.matcher(reply.get(i + 2));
             if (row.matches()) {
                 rows.put(jobs.get(i), new Row(Long.parseLong(row.group(1)), row.group(2)));
             }
         }
         return new Rows(
-                Instant.ofEpochSecond(Long.parseLong(answer.get(0)), Long.parseLong(answer.get(1)) * 1_000), rows);
+                Instant.ofEpochSecond(Long.parseLong(reply.get(0)), Long.parseLong(reply.get(1)) * 1_000), rows);
     }
 
     @Override
@@ -52,20 +52,20 @@ public final class RedisJobStore implements JobStore {
             String row = change.next().version() + "\n" + change.next().state();
             arguments.addAll(List.of(change.job(), Long.toString(change.expected()), row, change.history()));
         }
-        List<?> answer = redis.call(REPLACE, key, arguments.toArray(String[]::new));
+        List<?> reply = redis.call(REPLACE, key, arguments.toArray(String[]::new));
         return IntStream.range(0, changes.size())
-                .filter(i -> String.valueOf(answer.get(i)).equals("1"))
+                .filter(i -> String.valueOf(reply.get(i)).equals("1"))
                 .mapToObj(i -> changes.get(i).job())
                 .collect(Collectors.toSet());
     }
 
     @Override
     public Map<String, String> histories(List<String> jobs) {
-        List<String> answer = fields("history:", jobs);
+        List<String> reply = fields("history:", jobs);
         return IntStream.range(0, jobs.size())
-                .filter(i -> !answer.get(i + 2).isEmpty())
+                .filter(i -> !reply.get(i + 2).isEmpty())
                 .boxed()
-                .collect(Collectors.toMap(jobs::get, i -> answer.get(i + 2)));
+                .collect(Collectors.toMap(jobs::get, i -> reply.get(i + 2)));
     }
 
     private List<String> fields(String kind, List<String> jobs) {

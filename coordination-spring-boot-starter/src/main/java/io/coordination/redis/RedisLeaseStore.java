@@ -37,11 +37,11 @@ public final class RedisLeaseStore implements BlockingLeaseStore, AutoCloseable 
      */
     public RedisLeaseStore(RedisConnectionFactory connections, String prefix, int replicas) {
         this.connections = DedicatedRedisConnections.of(connections);
-        this.scripts = new LeaseScripts(this.connections, prefix, wakeUps(prefix), replicas);
+        this.scripts = new LeaseScripts(this.connections, prefix, wakeUpChannel(prefix), replicas);
     }
 
     /** Returns the channel on which wake-ups are published. */
-    static String wakeUps(String prefix) {
+    static String wakeUpChannel(String prefix) {
         return prefix + ":wake-ups";
     }
 
@@ -80,7 +80,7 @@ public final class RedisLeaseStore implements BlockingLeaseStore, AutoCloseable 
     public @Nullable String warning() {
         scripts.ping();
         Eviction eviction = Eviction.of(connections.calls());
-        return eviction.removesLeases()
+        return eviction.evictsLeases()
                 ? "Redis evicts leases when its memory is full, because its maxmemory-policy is " + eviction.policy() + ". Two instances can then hold the same lock." + " Set the policy to noeviction, or use a dedicated Redis for locks with" + " coordination.redis.connection-factory."
                 : null;
     }

@@ -42,12 +42,12 @@ public final class RedisMailbox implements Mailbox, SmartLifecycle {
 
     @Override
     public void send(List<Packet> packets) {
-        RedisSubscription own = subscription;
-        if (own == null) {
+        RedisSubscription current = subscription;
+        if (current == null) {
             throw new IllegalStateException("The application has been stopped.");
         }
         // A response that arrives before the subscription is active would be lost
-        own.tried.join();
+        current.firstAttempt.join();
         // The key is never written. In a cluster it routes all packets to one server, which preserves their order
         Object unused = redis.call(
                 SEND,
@@ -64,7 +64,7 @@ public final class RedisMailbox implements Mailbox, SmartLifecycle {
                         prefix + address,
                         this::receive,
                         failure -> log.info("Messages cannot currently be sent through Redis; direct links are not" + " affected: {}", failure))
-                .begin("coordination-mailbox");
+                .start("coordination-mailbox");
     }
 
     /** Drops oversized packets, because Redis delivers messages of any length. */
@@ -79,8 +79,8 @@ public final class RedisMailbox implements Mailbox, SmartLifecycle {
         RedisSubscription last = subscription;
         subscription = null;
         if (last != null) {
-            last.end();
-            last.tried.complete(null);
+            last.stop();
+            last.firstAttempt.complete(null);
         }
     }
 

@@ -26,7 +26,7 @@ public final class RedisStateStore implements SharedStateStore {
 
     private static final Script LOAD = Script.read("load-state");
     private static final Script REPLACE = Script.read("replace-state");
-    private static final int SCANNED_AT_A_TIME = 10_000;
+    private static final int SCAN_COUNT = 10_000;
 
     private final RedisConnectionFactory connections;
     private final RedisDriver redis;
@@ -45,7 +45,7 @@ public final class RedisStateStore implements SharedStateStore {
     public @Nullable StoredState load(String machine, String key) {
         List<?> row = run(LOAD, machine, key);
         if (row.isEmpty()) {
-            refuseIfRemoved(machine, key);
+            failIfPossiblyEvicted(machine, key);
             return null;
         }
         String to = text(row, 6);
@@ -85,7 +85,7 @@ public final class RedisStateStore implements SharedStateStore {
     public boolean hasStates() {
         ScanOptions states = ScanOptions.scanOptions()
                 .match(prefix.replaceAll("[\\\\*?\\[\\]]", "\\\\$0") + ":state:*")
-                .count(SCANNED_AT_A_TIME)
+                .count(SCAN_COUNT)
                 .build();
         try (RedisConnection connection = connections.getConnection()) {
             return connection instanceof RedisClusterConnection cluster
@@ -95,8 +95,8 @@ public final class RedisStateStore implements SharedStateStore {
                             .anyMatch(node -> hasKey(cluster.scan(node, states)))
                     : hasKey(connection.keyCommands().scan(states));
         } catch (DataAccessException failure) {
-            String answer = String.valueOf(failure.getMostSpecificCause().getMessage());
-            if (answer.startsWith("NOPERM") || answer.startsWith("ERR unknown command")) {
+            String message = String.valueOf(failure.getMostSpecificCause().getMessage());
+            if (message.startsWith("NOPERM") || message.startsWith("ERR unknown command")) {
                 return false;
             }
             throw failure;
@@ -113,17 +113,17 @@ public final class RedisStateStore implements SharedStateStore {
      * An evicted state must not start over from its initial value: a paid order, for example, would become unpaid
      * again.
      */
-    private void refuseIfRemoved(String machine, String key) {
+    private void failIfPossiblyEvicted(String machine, String key) {
         Eviction eviction = Eviction.of(redis);
-        if (eviction.mayHaveRemovedStates()) {
+        if (eviction.mayHaveEvictedStates()) {
             throw new IllegalStateException(
                     "Redis has no state for " + machine + " [" + key + "] and may have evicted it: its maxmemory-policy is " + eviction.policy() + ", and " + eviction.keys() + " keys have been evicted. Set the policy to noeviction and restore the missing" + " states. Then run CONFIG RESETSTAT to allow new states.");
         }
     }
 
     private List<?> run(Script script, String machine, String key, String... arguments) {
-        String thing = prefix + ":state:" + machine.length() + ":" + machine + ":" + key;
-        return redis.call(script, List.of(thing), arguments);
+        String redisKey = prefix + ":state:" + machine.length() + ":" + machine + ":" + key;
+        return redis.call(script, List.of(redisKey), arguments);
     }
 
     private static String text(List<?> row, int column) {

@@ -16,33 +16,33 @@ final class RedisSubscription {
     private static final long PAUSE_SECONDS = 5;
 
     /** Completes when the first attempt has succeeded or failed. */
-    final CompletableFuture<@Nullable Void> tried = new CompletableFuture<>();
+    final CompletableFuture<@Nullable Void> firstAttempt = new CompletableFuture<>();
 
     private final RedisDriver redis;
     private final String channel;
     private final Consumer<String> receiver;
-    private final Consumer<String> warning;
-    private final CountDownLatch ended = new CountDownLatch(1);
-    private volatile RedisDriver.@Nullable Listening listening;
+    private final Consumer<String> failureListener;
+    private final CountDownLatch stopped = new CountDownLatch(1);
+    private volatile RedisDriver.@Nullable ChannelSubscription activeSubscription;
 
     /** @param failureListener receives the first failure of each outage */
-    RedisSubscription(RedisDriver redis, String channel, Consumer<String> receiver, Consumer<String> warning) {
+    RedisSubscription(RedisDriver redis, String channel, Consumer<String> receiver, Consumer<String> failureListener) {
         this.redis = redis;
         this.channel = channel;
         this.receiver = receiver;
-        this.warning = warning;
+        this.failureListener = failureListener;
     }
 
-    RedisSubscription begin(String threadName) {
+    RedisSubscription start(String threadName) {
         Thread listener = new Thread(this::listen, threadName);
         listener.setDaemon(true);
         listener.start();
         return this;
     }
 
-    void end() {
-        ended.countDown();
-        RedisDriver.Listening last = listening;
+    void stop() {
+        stopped.countDown();
+        RedisDriver.ChannelSubscription last = activeSubscription;
         if (last != null) {
             // Close the subscription before the application closes its client
             last.close();
@@ -51,37 +51,37 @@ final class RedisSubscription {
 
     private void listen() {
         boolean hasWarned = false;
-        while (ended.getCount() > 0) {
-            listening = null;
-            try (RedisDriver.Listening opened = redis.listen(channel, this::receive)) {
-                listening = opened;
-                tried.complete(null);
+        while (stopped.getCount() > 0) {
+            activeSubscription = null;
+            try (RedisDriver.ChannelSubscription opened = redis.listen(channel, this::receive)) {
+                activeSubscription = opened;
+                firstAttempt.complete(null);
                 hasWarned = false;
-                while (!endsWithinPause()) {
+                while (!awaitStop()) {
                     opened.ping();
                 }
             } catch (RuntimeException e) {
-                tried.complete(null);
-                if (listening != null) {
+                firstAttempt.complete(null);
+                if (activeSubscription != null) {
                     log.debug("Replacing the connection that is subscribed to {}", channel, e);
                     continue;
                 }
-                if (!hasWarned && ended.getCount() > 0) {
-                    warning.accept(e.toString());
+                if (!hasWarned && stopped.getCount() > 0) {
+                    failureListener.accept(e.toString());
                     hasWarned = true;
                 }
-                if (endsWithinPause()) {
+                if (awaitStop()) {
                     return;
                 }
             }
         }
     }
 
-    private boolean endsWithinPause() {
+    private boolean awaitStop() {
         try {
-            return ended.await(PAUSE_SECONDS, TimeUnit.SECONDS);
+            return stopped.await(PAUSE_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException interrupted) {
-            ended.countDown();
+            stopped.countDown();
             return true;
         }
     }

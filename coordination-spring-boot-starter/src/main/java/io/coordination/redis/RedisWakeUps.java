@@ -22,7 +22,7 @@ public final class RedisWakeUps implements WakeUps, SmartLifecycle, AutoCloseabl
     private final SharedWakeUps wakeUps;
     private final RedisDriver redis;
     private final String channel;
-    private volatile @Nullable RedisSubscription listening;
+    private volatile @Nullable RedisSubscription subscription;
 
     /**
      * Creates an instance and starts listening.
@@ -33,7 +33,7 @@ public final class RedisWakeUps implements WakeUps, SmartLifecycle, AutoCloseabl
     public RedisWakeUps(RedisConnectionFactory connections, String prefix, ProcessId self) {
         this.wakeUps = new SharedWakeUps(self, text -> {});
         this.redis = DedicatedRedisConnections.of(connections).calls();
-        this.channel = RedisLeaseStore.wakeUps(prefix);
+        this.channel = RedisLeaseStore.wakeUpChannel(prefix);
         start();
     }
 
@@ -49,30 +49,30 @@ public final class RedisWakeUps implements WakeUps, SmartLifecycle, AutoCloseabl
 
     @Override
     public void start() {
-        if (listening == null) {
-            listening = new RedisSubscription(
+        if (subscription == null) {
+            subscription = new RedisSubscription(
                             redis,
                             channel,
                             wakeUps::received,
                             failure -> log.warn(
                                     "Wake-ups from Redis are currently unavailable." + " Waiters may notice a free lock up to a second late: {}",
                                     failure))
-                    .begin("coordination-wake-ups");
+                    .start("coordination-wake-ups");
         }
     }
 
     @Override
     public void stop() {
-        RedisSubscription last = listening;
-        listening = null;
+        RedisSubscription last = subscription;
+        subscription = null;
         if (last != null) {
-            last.end();
+            last.stop();
         }
     }
 
     @Override
     public boolean isRunning() {
-        return listening != null;
+        return subscription != null;
     }
 
     @Override

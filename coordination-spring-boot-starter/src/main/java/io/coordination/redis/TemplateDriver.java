@@ -36,14 +36,14 @@ final class TemplateDriver implements RedisDriver {
 
     @Override
     public boolean isCluster() {
-        Boolean known = isCluster;
-        if (known == null) {
+        Boolean cached = isCluster;
+        if (cached == null) {
             try (RedisConnection connection = connections.getConnection()) {
-                known = connection instanceof RedisClusterConnection;
+                cached = connection instanceof RedisClusterConnection;
             }
-            isCluster = known;
+            isCluster = cached;
         }
-        return known;
+        return cached;
     }
 
     @Override
@@ -60,13 +60,13 @@ final class TemplateDriver implements RedisDriver {
         Map<Invocation, List<?>> pipelined = invocations.size() > 1 && isCluster()
                 ? JedisAccess.pipeline(connections, script, invocations)
                 : Map.of();
-        List<CompletableFuture<List<?>>> answers = new ArrayList<>();
+        List<CompletableFuture<List<?>>> replies = new ArrayList<>();
         RuntimeException failure = null;
         for (Invocation invocation : invocations) {
-            List<?> answer = pipelined.get(invocation);
-            if (answer == null && failure == null) {
+            List<?> reply = pipelined.get(invocation);
+            if (reply == null && failure == null) {
                 try {
-                    answer = redis.execute(
+                    reply = redis.execute(
                             script.text(),
                             invocation.keys(),
                             invocation.arguments().toArray());
@@ -75,13 +75,13 @@ final class TemplateDriver implements RedisDriver {
                     failure = failed;
                 }
             }
-            answers.add(
-                    answer != null
-                            ? CompletableFuture.completedFuture(answer)
+            replies.add(
+                    reply != null
+                            ? CompletableFuture.completedFuture(reply)
                             : CompletableFuture.failedFuture(
                                     Objects.requireNonNull(failure, "A script must return a reply.")));
         }
-        return answers;
+        return replies;
     }
 
     /** In a cluster, each property name is prefixed with the address of its server and a dot. */
@@ -101,8 +101,8 @@ final class TemplateDriver implements RedisDriver {
     }
 
     @Override
-    public Listening listen(String channel, Consumer<String> receiver) {
-        return TemplateSubscription.begin(connections.getConnection(), channel, receiver);
+    public ChannelSubscription listen(String channel, Consumer<String> receiver) {
+        return TemplateSubscription.start(connections.getConnection(), channel, receiver);
     }
 
     @Override

@@ -15,7 +15,7 @@ import org.springframework.data.redis.connection.RedisConnection;
 import org.springframework.data.redis.connection.SubscriptionListener;
 
 /** A subscription through Spring Data Redis. With Jedis, it blocks a thread for its entire lifetime. */
-final class TemplateSubscription implements RedisDriver.Listening, MessageListener, SubscriptionListener {
+final class TemplateSubscription implements RedisDriver.ChannelSubscription, MessageListener, SubscriptionListener {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
 
@@ -33,7 +33,7 @@ final class TemplateSubscription implements RedisDriver.Listening, MessageListen
     }
 
     /** Subscribes and waits until Redis has confirmed the subscription. */
-    static TemplateSubscription begin(RedisConnection connection, String channel, Consumer<String> receiver) {
+    static TemplateSubscription start(RedisConnection connection, String channel, Consumer<String> receiver) {
         TemplateSubscription subscription = new TemplateSubscription(connection, channel, receiver);
         subscription.thread.setDaemon(true);
         subscription.thread.start();

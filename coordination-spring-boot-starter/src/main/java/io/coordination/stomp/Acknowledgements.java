@@ -39,8 +39,8 @@ final class Acknowledgements {
     Optional<Frame> read(StompFrame ack) throws BadInputException {
         Matcher id = ID.matcher(ack.name("id"));
         if (!id.matches()) {
-            long number = ack.countingNumber("id");
-            return take(number) ? Optional.of(new Frame.Acknowledged(number)) : Optional.empty();
+            long number = ack.positiveNumber("id");
+            return accept(number) ? Optional.of(new Frame.Acknowledged(number)) : Optional.empty();
         }
         long number = Long.parseLong(id.group(1));
         if (number <= highest) {
@@ -52,17 +52,17 @@ final class Acknowledgements {
     }
 
     /** {@return the frames of a bundle, without the acknowledgements already implied by an {@code ACK}} */
-    List<Frame> withoutRepeats(List<Frame> frames) {
+    List<Frame> withoutDuplicates(List<Frame> frames) {
         List<Frame> kept = new ArrayList<>(frames.size());
         for (Frame frame : frames) {
-            if (!(frame instanceof Frame.Acknowledged acknowledged) || take(acknowledged.number())) {
+            if (!(frame instanceof Frame.Acknowledged acknowledged) || accept(acknowledged.number())) {
                 kept.add(frame);
             }
         }
         return kept;
     }
 
-    private boolean take(long number) {
+    private boolean accept(long number) {
         highest = Math.max(highest, number);
         return implied == 0 || number > implied;
     }

@@ -24,11 +24,11 @@ final class Bundle extends WireReader {
     private static final int CONTROL = 0;
     private static final int DATA = 1;
     private static final int ACKNOWLEDGED = 2;
-    private static final int LONGEST_DESTINATION = 32;
-    private static final int LONGEST_HEAD = 64;
+    private static final int MAX_DESTINATION_LENGTH = 32;
+    private static final int MAX_HEADER_BYTES = 64;
 
     /** The destination of the previous message, which a message with an empty destination inherits. */
-    private @Nullable Destination last;
+    private @Nullable Destination lastDestination;
 
     private Bundle(Body body) {
         super(body);
@@ -43,7 +43,7 @@ final class Bundle extends WireReader {
         int end = first;
         while (end < frames.size()) {
             Frame frame = frames.get(end);
-            bytes += mostBytes(frame);
+            bytes += maxEncodedSize(frame);
             if (bytes > Body.LONGEST || !(frame instanceof Message || frame instanceof Acknowledged)) {
                 break;
             }
@@ -52,33 +52,33 @@ final class Bundle extends WireReader {
         return end;
     }
 
-    private static int mostBytes(Frame frame) {
-        return LONGEST_HEAD + (frame instanceof Message message ? message.body().length() : 0);
+    private static int maxEncodedSize(Frame frame) {
+        return MAX_HEADER_BYTES + (frame instanceof Message message ? message.body().length() : 0);
     }
 
     /** The returned body is valid only until the writer is used again. */
-    static Body write(List<Frame> frames, WireWriter to) {
-        Destination last = null;
+    static Body write(List<Frame> frames, WireWriter writer) {
+        Destination lastDestination = null;
         for (Frame frame : frames) {
             if (frame instanceof Acknowledged acknowledged) {
-                to.octet(ACKNOWLEDGED);
-                to.number(acknowledged.number(), Long.MAX_VALUE);
+                writer.octet(ACKNOWLEDGED);
+                writer.number(acknowledged.number(), Long.MAX_VALUE);
             } else if (frame instanceof Message message) {
-                to.octet(message.number() == 0 ? CONTROL : DATA);
+                writer.octet(message.number() == 0 ? CONTROL : DATA);
                 if (message.number() > 0) {
-                    to.number(message.number(), Long.MAX_VALUE);
+                    writer.number(message.number(), Long.MAX_VALUE);
                 }
-                boolean isSame = message.destination().equals(last);
-                last = message.destination();
-                if (isSame) {
-                    to.octet(0);
+                boolean isSameDestination = message.destination().equals(lastDestination);
+                lastDestination = message.destination();
+                if (isSameDestination) {
+                    writer.octet(0);
                 } else {
-                    to.text(last.name(), LONGEST_DESTINATION);
+                    writer.text(lastDestination.name(), MAX_DESTINATION_LENGTH);
                 }
-                to.bytes(message.body());
+                writer.bytes(message.body());
             }
         }
-        return to.drain();
+        return writer.drain();
     }
 
     static List<Frame> read(Body body) throws BadInputException {
@@ -102,11 +102,11 @@ final class Bundle extends WireReader {
         } else if (kind == DATA && number == 0) {
             throw malformed("data messages must be numbered from 1");
         }
-        String name = text(LONGEST_DESTINATION);
-        if (last == null || !name.isEmpty()) {
-            last = new Destination(name);
+        String name = text(MAX_DESTINATION_LENGTH);
+        if (lastDestination == null || !name.isEmpty()) {
+            lastDestination = new Destination(name);
         }
-        return new Message(number, last, body(Body.LONGEST));
+        return new Message(number, lastDestination, body(Body.LONGEST));
     }
 
     @Override

@@ -25,6 +25,6 @@ public final class BundleEngines implements Supplier<SSLEngine> {
 
     @Override
     public SSLEngine get() {
-        return tls.withoutSocket();
+        return tls.standaloneEngine();
     }
 }

@@ -74,12 +74,12 @@ final class Connection implements SocketLoop.Socket {
     private final GatheringByteChannel out;
     private final SelectionKey key;
     private final AtomicBoolean closed = new AtomicBoolean();
-    private final ReentrantLock writing = new ReentrantLock();
+    private final ReentrantLock writeLock = new ReentrantLock();
 
     // Guarded by writeLock
-    private final Queue<Write> waiting = new ArrayDeque<>();
-    private long firstSince;
-    private boolean isWatched;
+    private final Queue<Write> pendingWrites = new ArrayDeque<>();
+    private long firstPendingSince;
+    private boolean isTimeoutScheduled;
 
     // Accessed only on the loop thread
     private Reader reader;
@@ -107,7 +107,7 @@ final class Connection implements SocketLoop.Socket {
         this.reader = reader.apply(this);
     }
 
-    void readBy(Reader next) {
+    void setReader(Reader next) {
         reader = next;
     }
 
@@ -141,71 +141,71 @@ final class Connection implements SocketLoop.Socket {
     void write(List<ByteBuffer> parts, Consumer<@Nullable IOException> done) {
         Write write = new Write(parts, done);
         IOException failure = null;
-        writing.lock();
+        writeLock.lock();
         try {
-            if (!waiting.isEmpty() || !isWritten(write)) {
-                firstSince = waiting.isEmpty() ? System.nanoTime() : firstSince;
-                waiting.add(write);
-                watch(Limits.SEND);
+            if (!pendingWrites.isEmpty() || !tryWrite(write)) {
+                firstPendingSince = pendingWrites.isEmpty() ? System.nanoTime() : firstPendingSince;
+                pendingWrites.add(write);
+                scheduleWriteTimeout(Limits.SEND_TIMEOUT);
                 return;
             }
         } catch (IOException e) {
             failure = e;
         } finally {
-            writing.unlock();
+            writeLock.unlock();
         }
         done.accept(failure);
     }
 
     /** Fails the connection if the remote end does not accept the oldest pending write in time. */
-    private void watch(Duration time) {
-        if (!isWatched) {
-            isWatched = true;
-            after(time, this::checkFirst);
+    private void scheduleWriteTimeout(Duration time) {
+        if (!isTimeoutScheduled) {
+            isTimeoutScheduled = true;
+            after(time, this::checkWriteTimeout);
         }
     }
 
-    private void checkFirst() {
-        writing.lock();
+    private void checkWriteTimeout() {
+        writeLock.lock();
         try {
-            isWatched = false;
-            Duration left = Limits.SEND.minusNanos(System.nanoTime() - firstSince);
-            if (waiting.isEmpty() || closed.get()) {
+            isTimeoutScheduled = false;
+            Duration remaining = Limits.SEND_TIMEOUT.minusNanos(System.nanoTime() - firstPendingSince);
+            if (pendingWrites.isEmpty() || closed.get()) {
                 return;
-            } else if (!left.isNegative()) {
-                watch(left);
+            } else if (!remaining.isNegative()) {
+                scheduleWriteTimeout(remaining);
                 return;
             }
         } finally {
-            writing.unlock();
+            writeLock.unlock();
         }
-        fail(new SocketTimeoutException("the remote end did not accept a message within " + Limits.SEND.toSeconds() + " s"));
+        fail(new SocketTimeoutException("the remote end did not accept a message within " + Limits.SEND_TIMEOUT.toSeconds() + " s"));
     }
 
     /**
      * Returns whether the socket accepted the entire write. If not, the loop writes the remainder when the socket
      * becomes writable.
      */
-    private boolean isWritten(Write write) throws IOException {
+    private boolean tryWrite(Write write) throws IOException {
         try {
             ByteBuffer[] parts = write.parts.toArray(new ByteBuffer[0]);
             // Write at least once, because TLS may still buffer encrypted bytes that the socket did not accept
             do {
                 if (writeFrom(parts) == 0 && write.hasRemaining()) {
-                    wantToWrite();
+                    registerWriteInterest();
                     return false;
                 }
             } while (write.hasRemaining());
             return true;
         } catch (NeedsWriteException full) {
-            wantToWrite();
+            registerWriteInterest();
             return false;
         } catch (NeedsReadException handshake) {
             return false;
         }
     }
 
-    private void wantToWrite() {
+    private void registerWriteInterest() {
         try {
             key.interestOpsOr(SelectionKey.OP_WRITE);
             loop.wakeUp();
@@ -225,22 +225,22 @@ final class Connection implements SocketLoop.Socket {
             return;
         }
         read();
-        writeRest();
+        writePending();
     }
 
-    private void writeRest() {
+    private void writePending() {
         List<Write> written = new ArrayList<>(0);
         IOException failure = null;
-        writing.lock();
+        writeLock.lock();
         try {
-            while (!waiting.isEmpty() && isWritten(waiting.element())) {
-                written.add(waiting.remove());
-                firstSince = System.nanoTime();
+            while (!pendingWrites.isEmpty() && tryWrite(pendingWrites.element())) {
+                written.add(pendingWrites.remove());
+                firstPendingSince = System.nanoTime();
             }
         } catch (IOException e) {
             failure = e;
         } finally {
-            writing.unlock();
+            writeLock.unlock();
         }
         written.forEach(write -> write.done.accept(null));
         if (failure != null) {
@@ -266,8 +266,8 @@ final class Connection implements SocketLoop.Socket {
                 }
             }
         } catch (NeedsWriteException handshake) {
-            wantToWrite();
-        } catch (NeedsReadException nothing) {
+            registerWriteInterest();
+        } catch (NeedsReadException noData) {
             // The selector reports when more data is available
         } catch (IOException e) {
             fail(e);
@@ -315,7 +315,7 @@ final class Connection implements SocketLoop.Socket {
     }
 
     /** Shuts down the output. The remote end sees the end of the stream after reading the remaining data. */
-    void endOutput() {
+    void shutdownOutput() {
         try {
             socket.shutdownOutput();
         } catch (IOException e) {

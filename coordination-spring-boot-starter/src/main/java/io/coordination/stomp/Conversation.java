@@ -26,7 +26,7 @@ interface Conversation {
     List<StompFrame> toStomp(Frame frame);
 
     /** Whether the remote end has announced support for {@link Bundle}. */
-    boolean takesBundles();
+    boolean supportsBundles();
 
     /** @param body the encoded bundle of the given frames */
     StompFrame bundle(List<Frame> frames, Body body);
@@ -42,10 +42,10 @@ interface Conversation {
         return Bundle.read(body);
     }
 
-    static BadInputException otherVersion(String offered) {
+    static BadInputException unsupportedVersion(String offered) {
         return new BadInputException(
                 Cause.VERSION,
-                "This instance supports STOMP " + VERSION + ", but the remote end uses \"" + Texts.cut(offered, Limits.NAME_CHARACTERS) + "\".");
+                "This instance supports STOMP " + VERSION + ", but the remote end uses \"" + Texts.truncate(offered, Limits.NAME_CHARACTERS) + "\".");
     }
 
     interface Listener {
@@ -64,7 +64,7 @@ interface Conversation {
         void reply(StompFrame frame) throws BadInputException;
 
         /** Starts sending heartbeats at the given interval. */
-        void beat(Duration interval);
+        void startHeartbeats(Duration interval);
 
         /** Called when the remote end has sent {@code DISCONNECT}. */
         void disconnected();

@@ -28,24 +28,24 @@ import org.jspecify.annotations.Nullable;
 final class Dialer {
 
     private static final Set<String> SCHEMES = Set.of("ws", "wss");
-    private static final Pattern LITERAL = Pattern.compile("[0-9]{1,3}(\\.[0-9]{1,3}){3}|\\[.*");
+    private static final Pattern IP_LITERAL = Pattern.compile("[0-9]{1,3}(\\.[0-9]{1,3}){3}|\\[.*");
     private static final int SWITCHING_PROTOCOLS = 101;
 
     @FunctionalInterface
-    interface Names {
-        InetAddress find(String host) throws UnknownHostException, InterruptedException;
+    interface HostResolver {
+        InetAddress resolve(String host) throws UnknownHostException, InterruptedException;
     }
 
     private final Supplier<@Nullable Tls> tls;
-    private final Names names;
+    private final HostResolver resolver;
     private final PendingConnections pending;
     private final SocketLoop loop;
     private final OpenPipes pipes = new OpenPipes();
     private final Executor lookups = Workers.onDemand("coordination-lookup");
 
-    Dialer(Supplier<@Nullable Tls> tls, Names names, PendingConnections pending, SocketLoop loop) {
+    Dialer(Supplier<@Nullable Tls> tls, HostResolver resolver, PendingConnections pending, SocketLoop loop) {
         this.tls = tls;
-        this.names = names;
+        this.resolver = resolver;
         this.pending = pending;
         this.loop = loop;
     }
@@ -54,23 +54,23 @@ final class Dialer {
         try {
             URI target = target(address);
             // A slow DNS server delays only this address
-            Executor finder = LITERAL.matcher(target.getHost()).matches() ? Runnable::run : lookups;
-            finder.execute(() -> {
+            Executor lookupExecutor = IP_LITERAL.matcher(target.getHost()).matches() ? Runnable::run : lookups;
+            lookupExecutor.execute(() -> {
                 try {
-                    InetAddress found = names.find(target.getHost());
-                    loop.execute(() -> new DialAttempt(target, listener).begin(found));
+                    InetAddress resolved = resolver.resolve(target.getHost());
+                    loop.execute(() -> new DialAttempt(target, listener).begin(resolved));
                 } catch (UnknownHostException | InterruptedException unknown) {
-                    notOpened(listener, problem(target, unknown));
+                    reportFailure(listener, problem(target, unknown));
                 }
             });
         } catch (IllegalArgumentException e) {
-            notOpened(
+            reportFailure(
                     listener,
                     "\"" + address + "\" is not a valid hub address: it must have the form ws://host:port or" + " wss://host:port. " + e.getMessage());
         }
     }
 
-    private void notOpened(Pipe.Listener listener, String reason) {
+    private void reportFailure(Pipe.Listener listener, String reason) {
         loop.execute(() -> listener.closed(LogText.of(reason)));
     }
 
@@ -94,32 +94,32 @@ final class Dialer {
     }
 
     private static String problem(URI address, Throwable failure) {
-        String said = Texts.failure(failure);
+        String detail = Texts.failure(failure);
         boolean isCutOff =
                 failure instanceof EOFException && address.getScheme().equals("wss");
         if (failure instanceof UnknownHostException) {
             return "there is no host named " + address.getHost() + " (" + address
                     + "): check the name in coordination.peers, and DNS.";
         } else if (failure instanceof SocketTimeoutException) {
-            return address + " did not respond within " + Limits.CONNECT.toSeconds() + " s: check that the instance is running and that no firewall blocks it.";
+            return address + " did not respond within " + Limits.CONNECT_TIMEOUT.toSeconds() + " s: check that the instance is running and that no firewall blocks it.";
         } else if (failure instanceof SSLException || isCutOff) {
-            return "the TLS connection to " + address + " failed: " + said + ". Check that both instances use an SSL bundle that trusts the other's certificate, that" + " the certificate contains this host name, and that the port uses TLS.";
+            return "the TLS connection to " + address + " failed: " + detail + ". Check that both instances use an SSL bundle that trusts the other's certificate, that" + " the certificate contains this host name, and that the port uses TLS.";
         } else if (failure instanceof ConnectException) {
             return "nothing is listening at " + address + ": check that the instance is running, and check its coordination.peers.port.";
         }
-        return address + " did not respond like a hub: " + said + ". Check that the port is the coordination.peers.port of an instance, and whether it expects" + " wss or ws.";
+        return address + " did not respond like a hub: " + detail + ". Check that the port is the coordination.peers.port of an instance, and whether it expects" + " wss or ws.";
     }
 
     private static String problem(URI address, int status) {
-        String what = address + " responded with " + status;
+        String prefix = address + " responded with " + status;
         return switch (status) {
             case 401, 403 ->
-                what + ": a proxy or server in front of the hub requires credentials or rejects this client." + " Use the coordination.peers.port of the instance itself.";
+                prefix + ": a proxy or server in front of the hub requires credentials or rejects this client." + " Use the coordination.peers.port of the instance itself.";
             case 404 ->
-                what + ": there is no hub at this address. Check the path, and that the port is the" + " coordination.peers.port of the instance, not its server.port.";
-            case 503 -> what + ": the hub has reached its maximum number of links, or is stopping." + " The connection will be retried.";
+                prefix + ": there is no hub at this address. Check the path, and that the port is the" + " coordination.peers.port of the instance, not its server.port.";
+            case 503 -> prefix + ": the hub has reached its maximum number of links, or is stopping." + " The connection will be retried.";
             default ->
-                what + " instead of a WebSocket upgrade: check that the port is the coordination.peers.port" + " of the instance, and whether it expects wss or ws.";
+                prefix + " instead of a WebSocket upgrade: check that the port is the coordination.peers.port" + " of the instance, and whether it expects wss or ws.";
         };
     }
 
@@ -134,19 +134,19 @@ final class Dialer {
         private final String key = HttpUpgrade.newKey();
         private @Nullable SocketChannel socket;
         private @Nullable Connection connection;
-        private boolean isOver;
+        private boolean isFinished;
 
         DialAttempt(URI target, Pipe.Listener listener) {
             this.target = target;
             this.listener = listener;
             this.isSecure = target.getScheme().equals("wss");
-            int usualPort = isSecure ? 443 : 80;
-            this.port = target.getPort() >= 0 ? target.getPort() : usualPort;
+            int defaultPort = isSecure ? 443 : 80;
+            this.port = target.getPort() >= 0 ? target.getPort() : defaultPort;
         }
 
         void begin(InetAddress address) {
             if (loop.isClosed()) {
-                end("this instance no longer takes part in coordination: its transport is closed");
+                abort("this instance no longer takes part in coordination: its transport is closed");
                 return;
             }
             try {
@@ -155,7 +155,7 @@ final class Dialer {
                 opened.configureBlocking(false);
                 opened.setOption(StandardSocketOptions.TCP_NODELAY, true);
                 loop.register(opened, SelectionKey.OP_CONNECT, ready -> connected(opened));
-                loop.after(Limits.CONNECT, this, () -> failed(new SocketTimeoutException()));
+                loop.after(Limits.CONNECT_TIMEOUT, this, () -> failed(new SocketTimeoutException()));
                 if (opened.connect(new InetSocketAddress(address, port))) {
                     connected(opened);
                 }
@@ -171,11 +171,11 @@ final class Dialer {
                 MeteredSocket metered = pending.meter(opened);
                 var channel = !isSecure
                         ? opened
-                        : (certificates == null ? Tls.ofThisJvm() : certificates)
+                        : (certificates == null ? Tls.jvmDefault() : certificates)
                                 .client(metered, target.getHost(), port);
                 boolean isMutual = isSecure && certificates != null;
                 String remote = LogText.of(target.toString());
-                connection = new Connection(loop, opened, channel, remote, isMutual, reads -> this);
+                connection = new Connection(loop, opened, channel, remote, isMutual, created -> this);
                 pending.add(connection, metered, Optional.empty());
                 connection.write(HttpUpgrade.request(target, key));
             } catch (IOException e) {
@@ -186,41 +186,41 @@ final class Dialer {
         @Override
         public void read(ByteBuffer bytes) {
             try {
-                HttpHead answer = isOver ? null : head.read(bytes);
-                if (answer != null && connection != null) {
-                    answered(answer, connection, bytes);
+                HttpHead response = isFinished ? null : head.read(bytes);
+                if (response != null && connection != null) {
+                    handleResponse(response, connection, bytes);
                 }
             } catch (BadInputException e) {
-                end(problem(target, e));
+                abort(problem(target, e));
             }
         }
 
-        private void answered(HttpHead answer, Connection agreed, ByteBuffer rest) throws BadInputException {
-            int status = HttpUpgrade.status(answer);
+        private void handleResponse(HttpHead response, Connection established, ByteBuffer rest) throws BadInputException {
+            int status = HttpUpgrade.status(response);
             if (status != SWITCHING_PROTOCOLS) {
-                end(problem(target, status));
+                abort(problem(target, status));
                 return;
             }
-            HttpUpgrade.requireAgreement(answer, key);
-            if (!HttpUpgrade.isStomp(answer)) {
-                end(target + " is a WebSocket endpoint, but does not support STOMP " + Conversation.VERSION + ": check that the port is the coordination.peers.port of the instance.");
+            HttpUpgrade.validateResponse(response, key);
+            if (!HttpUpgrade.isStomp(response)) {
+                abort(target + " is a WebSocket endpoint, but does not support STOMP " + Conversation.VERSION + ": check that the port is the coordination.peers.port of the instance.");
             } else {
-                isOver = true;
+                isFinished = true;
                 loop.cancel(this);
                 Conversation conversation = new DialerConversation(target.getHost());
-                pipes.open(new StompPipe(agreed, true, conversation, listener, loop), rest);
+                pipes.open(new StompPipe(established, true, conversation, listener, loop), rest);
             }
         }
 
         @Override
         public void failed(IOException failure) {
-            if (!isOver) {
-                end(problem(target, failure));
+            if (!isFinished) {
+                abort(problem(target, failure));
             }
         }
 
-        private void end(String reason) {
-            isOver = true;
+        private void abort(String reason) {
+            isFinished = true;
             loop.cancel(this);
             try {
                 if (connection != null) {
@@ -231,7 +231,7 @@ final class Dialer {
             } catch (IOException closed) {
                 // The socket is unusable either way
             }
-            notOpened(listener, reason);
+            reportFailure(listener, reason);
         }
     }
 }

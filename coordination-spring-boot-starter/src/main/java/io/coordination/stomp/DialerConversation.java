@@ -13,7 +13,7 @@ final class DialerConversation implements Conversation {
 
     private final String host;
     private volatile boolean isAccepted;
-    private volatile boolean takesBundles;
+    private volatile boolean supportsBundles;
 
     DialerConversation(String host) {
         this.host = host;
@@ -29,9 +29,9 @@ final class DialerConversation implements Conversation {
         switch (frame.command()) {
             case CONNECTED -> {
                 if (!frame.name("version").equals(VERSION)) {
-                    throw Conversation.otherVersion(frame.name("version"));
+                    throw Conversation.unsupportedVersion(frame.name("version"));
                 }
-                listener.received(new Frame.Welcome(FrameMapper.greetingIn(frame), FrameMapper.proofIn(frame)));
+                listener.received(new Frame.Welcome(FrameMapper.readGreeting(frame), FrameMapper.readProof(frame)));
             }
             case RECEIPT -> {
                 if (frame.name("receipt-id").equals(PROOF_RECEIPT)) {
@@ -39,13 +39,13 @@ final class DialerConversation implements Conversation {
                     listener.reply(subscribe("1", Bundle.DESTINATION));
                     listener.received(new Frame.Accepted());
                 } else {
-                    listener.received(new Frame.Acknowledged(frame.countingNumber("receipt-id")));
+                    listener.received(new Frame.Acknowledged(frame.positiveNumber("receipt-id")));
                 }
             }
             case MESSAGE -> {
                 if (frame.name("destination").equals(Bundle.DESTINATION)) {
                     List<Frame> bundled = unbundle(frame.body());
-                    takesBundles = true;
+                    supportsBundles = true;
                     listener.received(bundled);
                 } else {
                     listener.received(FrameMapper.read(frame));
@@ -61,8 +61,8 @@ final class DialerConversation implements Conversation {
     }
 
     @Override
-    public boolean takesBundles() {
-        return takesBundles;
+    public boolean supportsBundles() {
+        return supportsBundles;
     }
 
     @Override

@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 /** A {@link StompTransport} that detects its own addresses. */
 public final class DirectLinks implements DirectTransport {
     private static final Logger log = LoggerFactory.getLogger("io.coordination.discovery");
-    private static final int HIGHEST_PORT = 65_535;
+    private static final int MAX_PORT = 65_535;
 
     private final @Nullable StompTransport transport;
     private final @Nullable String advertised;
@@ -39,7 +39,7 @@ public final class DirectLinks implements DirectTransport {
     public static URI parse(String advertised) {
         boolean isBareIpv6 = advertised.matches("[0-9a-fA-F]*:[0-9a-fA-F]*:[0-9a-fA-F:.]*");
         URI address = URI.create("//" + (isBareIpv6 ? "[" + advertised + "]" : advertised));
-        if (address.getHost() == null || address.getPort() > HIGHEST_PORT || !advertised.matches("[^/?#@]{1,260}")) {
+        if (address.getHost() == null || address.getPort() > MAX_PORT || !advertised.matches("[^/?#@]{1,260}")) {
             throw new IllegalArgumentException("The advertised address must be a host, or host:port, but was \"" + advertised + "\".");
         }
         return address;
@@ -52,13 +52,13 @@ public final class DirectLinks implements DirectTransport {
         }
         try {
             transport.listen(acceptor);
-        } catch (LinkException noPort) {
-            log.warn("{} This instance dials the others, or reaches them through the store.", noPort.getMessage());
+        } catch (LinkException bindFailure) {
+            log.warn("{} This instance dials the others, or reaches them through the store.", bindFailure.getMessage());
             return;
         }
-        URI given = advertised == null ? null : parse(advertised);
-        int port = given != null && given.getPort() > 0 ? given.getPort() : transport.port();
-        addresses = hosts(given, transport.settings.address()).stream()
+        URI uri = advertised == null ? null : parse(advertised);
+        int port = uri != null && uri.getPort() > 0 ? uri.getPort() : transport.port();
+        addresses = hosts(uri, transport.settings.address()).stream()
                 .map(host -> address(transport, host, port))
                 .toList();
         log.info("Other instances discover this instance through the store and link at {}", addresses);
@@ -68,9 +68,9 @@ public final class DirectLinks implements DirectTransport {
         return URI.create((transport.settings.tls() == null ? "ws://" : "wss://") + host + ":" + port);
     }
 
-    private List<String> hosts(@Nullable URI given, @Nullable InetAddress bound) {
-        if (given != null) {
-            return List.of(given.getHost());
+    private List<String> hosts(@Nullable URI uri, @Nullable InetAddress bound) {
+        if (uri != null) {
+            return List.of(uri.getHost());
         }
         return bound == null || bound.isAnyLocalAddress()
                 ? machine.toRegister()
@@ -85,13 +85,13 @@ public final class DirectLinks implements DirectTransport {
     /** Uses only the host and port, so that a registration can neither control the request nor disable TLS. */
     @Override
     public List<URI> toDial(List<URI> registered) {
-        StompTransport own = transport;
-        if (own == null) {
+        StompTransport currentTransport = transport;
+        if (currentTransport == null) {
             return List.of();
         }
         return machine.toDial(registered.stream()
-                .filter(given -> given.getHost() != null && given.getPort() > 0 && given.getPort() <= HIGHEST_PORT)
-                .map(given -> address(own, given.getHost(), given.getPort()))
+                .filter(uri -> uri.getHost() != null && uri.getPort() > 0 && uri.getPort() <= MAX_PORT)
+                .map(uri -> address(currentTransport, uri.getHost(), uri.getPort()))
                 .toList());
     }
 

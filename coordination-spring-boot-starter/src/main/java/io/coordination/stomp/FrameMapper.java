@@ -47,11 +47,11 @@ final class FrameMapper {
         if (frame instanceof Frame.Message message) {
             return message(command, message);
         } else if (frame instanceof Frame.Ping ping) {
-            return to(command, PING).with(STAMP, ping.stamp());
+            return frameTo(command, PING).with(STAMP, ping.stamp());
         } else if (frame instanceof Frame.Pong pong) {
-            return to(command, PONG).with(ECHO, pong.echo()).with(WALL, pong.wallMicros());
+            return frameTo(command, PONG).with(ECHO, pong.echo()).with(WALL, pong.wallMicros());
         } else if (frame instanceof Frame.Refused refused) {
-            return to(command, REFUSED).withText(Texts.cut(refused.reason(), Limits.REASON_CHARACTERS));
+            return frameTo(command, REFUSED).withText(Texts.truncate(refused.reason(), Limits.REASON_CHARACTERS));
         }
         throw new IllegalArgumentException(
                 "This end of a link must not send " + frame.getClass().getSimpleName() + ".");
@@ -63,11 +63,11 @@ final class FrameMapper {
             throw new IllegalArgumentException(
                     "A receiver must not be named \"" + message.destination() + "\": the name is reserved.");
         }
-        StompFrame addressed = to(command, destination).with(message.body());
+        StompFrame addressed = frameTo(command, destination).with(message.body());
         return message.number() == 0 ? addressed : addressed.with(NUMBER, message.number());
     }
 
-    private static StompFrame to(StompCommand command, String destination) {
+    private static StompFrame frameTo(StompCommand command, String destination) {
         return StompFrame.of(command).with("destination", destination);
     }
 
@@ -80,7 +80,7 @@ final class FrameMapper {
             case PROOF -> throw BadInputException.malformed("The destination " + PROOF + " is not allowed here.");
             default ->
                 new Frame.Message(
-                        frame.header(NUMBER).isPresent() ? frame.countingNumber(NUMBER) : 0,
+                        frame.header(NUMBER).isPresent() ? frame.positiveNumber(NUMBER) : 0,
                         receiver(destination),
                         frame.body());
         };
@@ -90,11 +90,11 @@ final class FrameMapper {
         try {
             return new Destination(destination.startsWith(ROOT) ? destination.substring(ROOT.length()) : "");
         } catch (IllegalArgumentException e) {
-            throw unknown(destination);
+            throw unknownDestination(destination);
         }
     }
 
-    static BadInputException unknown(String destination) {
+    static BadInputException unknownDestination(String destination) {
         return new BadInputException(
                 Cause.DESTINATION,
                 "There is no destination \"" + destination + "\". Destinations must start with " + ROOT + ".");
@@ -102,24 +102,24 @@ final class FrameMapper {
 
     /** STOMP does not escape headers in CONNECT and CONNECTED frames, so names and values are URL-encoded. */
     static StompFrame withGreeting(StompFrame frame, Greeting greeting) {
-        StompFrame with = frame;
+        StompFrame result = frame;
         for (Map.Entry<String, String> field : greeting.fields().entrySet()) {
             String name = HEADER + URLEncoder.encode(field.getKey(), StandardCharsets.UTF_8);
             if (name.equals(PROOF_HEADER)) {
                 throw new IllegalArgumentException(
                         "A greeting must not have a field named \"proof\": the proof is sent" + " separately.");
             }
-            with = with.with(name, URLEncoder.encode(field.getValue(), StandardCharsets.UTF_8));
+            result = result.with(name, URLEncoder.encode(field.getValue(), StandardCharsets.UTF_8));
         }
-        return with;
+        return result;
     }
 
-    static Greeting greetingIn(StompFrame frame) throws BadInputException {
+    static Greeting readGreeting(StompFrame frame) throws BadInputException {
         Map<String, String> fields = new TreeMap<>();
         try {
             frame.headers().forEach((name, value) -> {
                 if (name.startsWith(HEADER) && !name.equals(PROOF_HEADER)) {
-                    fields.put(decoded(name.substring(HEADER.length())), decoded(value));
+                    fields.put(urlDecode(name.substring(HEADER.length())), urlDecode(value));
                 }
             });
             return Greeting.of(fields);
@@ -128,7 +128,7 @@ final class FrameMapper {
         }
     }
 
-    private static String decoded(String text) {
+    private static String urlDecode(String text) {
         return URLDecoder.decode(text, StandardCharsets.UTF_8);
     }
 
@@ -139,7 +139,7 @@ final class FrameMapper {
         return proof.isEmpty() ? frame : frame.with(PROOF_HEADER, proof);
     }
 
-    static String proofIn(StompFrame frame) throws BadInputException {
+    static String readProof(StompFrame frame) throws BadInputException {
         String proof = frame.header(PROOF_HEADER).orElse("");
         if (!BASE64.matcher(proof).matches()) {
             throw BadInputException.malformed(

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class FrameReader {
 
     private static final byte[] CONTENT_LENGTH = "content-length:".getBytes(StandardCharsets.US_ASCII);
-    private static final int TYPICAL_BYTES = 512;
+    private static final int INITIAL_BUFFER_SIZE = 512;
 
     private enum Part {
         BETWEEN,
@@ -35,7 +35,7 @@ final class FrameReader {
     private boolean isStopped;
 
     /** Buffers the head of a frame, and the body if its length is unknown. */
-    private byte[] kept = new byte[TYPICAL_BYTES];
+    private byte[] buffer = new byte[INITIAL_BUFFER_SIZE];
 
     private int size;
     private int lineStart;
@@ -43,7 +43,7 @@ final class FrameReader {
     private Part part = Part.BETWEEN;
     private int lines;
     private int length;
-    private int left;
+    private int remaining;
 
     FrameReader(Conversation conversation, Conversation.Listener listener) {
         this.conversation = conversation;
@@ -89,19 +89,19 @@ final class FrameReader {
     private @Nullable StompFrame next(ByteBuffer bytes) throws BadInputException {
         while (bytes.hasRemaining()) {
             if (part == Part.BODY_OF_KNOWN_LENGTH) {
-                takeBody(bytes);
-            } else if (take(bytes.get())) {
-                return whole();
+                consumeBody(bytes);
+            } else if (consume(bytes.get())) {
+                return completeFrame();
             }
         }
         return null;
     }
 
-    private StompFrame whole() throws BadInputException {
+    private StompFrame completeFrame() throws BadInputException {
         // The head ends with an empty line
-        String head = new String(kept, 0, lineStart, StandardCharsets.UTF_8);
-        int begin = lineStart + (kept[lineStart] == '\r' ? 2 : 1);
-        byte[] content = part == Part.BODY_UP_TO_NUL ? Arrays.copyOfRange(kept, begin, size - 1) : body;
+        String head = new String(buffer, 0, lineStart, StandardCharsets.UTF_8);
+        int begin = lineStart + (buffer[lineStart] == '\r' ? 2 : 1);
+        byte[] content = part == Part.BODY_UP_TO_NUL ? Arrays.copyOfRange(buffer, begin, size - 1) : body;
         size = 0;
         body = new byte[0];
         part = Part.BETWEEN;
@@ -109,9 +109,9 @@ final class FrameReader {
     }
 
     /** Consumes one byte and returns whether the frame is complete. */
-    private boolean take(byte one) throws BadInputException {
+    private boolean consume(byte octet) throws BadInputException {
         if (part == Part.BETWEEN) {
-            if (one == '\n' || one == '\r') {
+            if (octet == '\n' || octet == '\r') {
                 return false;
             }
             part = Part.HEAD;
@@ -119,18 +119,18 @@ final class FrameReader {
             length = -1;
             lineStart = 0;
         }
-        keep(one);
+        append(octet);
         if (part == Part.HEAD) {
-            if (one == 0) {
+            if (octet == 0) {
                 throw BadInputException.malformed("A frame ends within its headers.");
             } else if (size > Limits.HEAD_BYTES) {
                 throw new BadInputException(
                         Cause.TOO_LARGE, "The headers of a frame have more than " + Limits.HEAD_BYTES + " bytes.");
-            } else if (one == '\n') {
+            } else if (octet == '\n') {
                 endLine();
             }
             return false;
-        } else if (one == 0) {
+        } else if (octet == 0) {
             return true;
         } else if (part == Part.AFTER_BODY) {
             throw BadInputException.malformed("A frame is longer than its content-length.");
@@ -140,28 +140,28 @@ final class FrameReader {
         return false;
     }
 
-    private void keep(byte one) throws BadInputException {
+    private void append(byte octet) throws BadInputException {
         int limit = isAccepted ? Limits.HEAD_BYTES + Limits.BODY_BYTES + 1 : Limits.BYTES_BEFORE_ACCEPTANCE;
         if (size >= limit) {
-            throw new BadInputException(Cause.TOO_LARGE, "A frame has more than " + limit + " bytes" + early());
-        } else if (size == kept.length) {
-            kept = Arrays.copyOf(kept, 2 * size);
+            throw new BadInputException(Cause.TOO_LARGE, "A frame has more than " + limit + " bytes" + acceptanceSuffix());
+        } else if (size == buffer.length) {
+            buffer = Arrays.copyOf(buffer, 2 * size);
         }
-        kept[size++] = one;
+        buffer[size++] = octet;
     }
 
     private void endLine() throws BadInputException {
         int end = size - 1;
         int value = lineStart + CONTENT_LENGTH.length;
-        if (end == lineStart || end == lineStart + 1 && kept[lineStart] == '\r') {
+        if (end == lineStart || end == lineStart + 1 && buffer[lineStart] == '\r') {
             beginBody();
             return;
         } else if (lines++ > Limits.HEADERS) {
             throw new BadInputException(Cause.TOO_MANY, "A frame has more than " + Limits.HEADERS + " headers.");
         } else if (length < 0
                 && value <= end
-                && Arrays.equals(kept, lineStart, value, CONTENT_LENGTH, 0, CONTENT_LENGTH.length)) {
-            length = lengthIn(new String(kept, value, end - value, StandardCharsets.ISO_8859_1).strip());
+                && Arrays.equals(buffer, lineStart, value, CONTENT_LENGTH, 0, CONTENT_LENGTH.length)) {
+            length = parseContentLength(new String(buffer, value, end - value, StandardCharsets.ISO_8859_1).strip());
         }
         lineStart = size;
     }
@@ -171,30 +171,30 @@ final class FrameReader {
             part = Part.BODY_UP_TO_NUL;
             length = 0;
         } else {
-            left = length;
+            remaining = length;
             body = new byte[length];
             part = length == 0 ? Part.AFTER_BODY : Part.BODY_OF_KNOWN_LENGTH;
         }
     }
 
-    private void takeBody(ByteBuffer bytes) {
-        int now = Math.min(left, bytes.remaining());
-        bytes.get(body, length - left, now);
-        left -= now;
-        part = left == 0 ? Part.AFTER_BODY : part;
+    private void consumeBody(ByteBuffer bytes) {
+        int count = Math.min(remaining, bytes.remaining());
+        bytes.get(body, length - remaining, count);
+        remaining -= count;
+        part = remaining == 0 ? Part.AFTER_BODY : part;
     }
 
-    private int lengthIn(String value) throws BadInputException {
+    private int parseContentLength(String value) throws BadInputException {
         if (value.isEmpty() || value.length() > 9 || !isDigits(value)) {
-            byte[] shown = Texts.cut(value, 20).getBytes(StandardCharsets.ISO_8859_1);
+            byte[] excerpt = Texts.truncate(value, 20).getBytes(StandardCharsets.ISO_8859_1);
             throw BadInputException.malformed("A content-length is not a number: \""
-                    + new String(shown, StandardCharsets.US_ASCII).toLowerCase(Locale.ROOT) + "\".");
+                    + new String(excerpt, StandardCharsets.US_ASCII).toLowerCase(Locale.ROOT) + "\".");
         }
-        int stated = Integer.parseInt(value);
-        if (stated > bodyLimit()) {
-            throw bodyTooLarge(stated);
+        int declaredLength = Integer.parseInt(value);
+        if (declaredLength > bodyLimit()) {
+            throw bodyTooLarge(declaredLength);
         }
-        return stated;
+        return declaredLength;
     }
 
     private static boolean isDigits(String text) {
@@ -213,10 +213,10 @@ final class FrameReader {
     private BadInputException bodyTooLarge(int bytes) {
         return new BadInputException(
                 Cause.TOO_LARGE,
-                "A body has " + bytes + " bytes, but at most " + bodyLimit() + " are allowed" + early());
+                "A body has " + bytes + " bytes, but at most " + bodyLimit() + " are allowed" + acceptanceSuffix());
     }
 
-    private String early() {
+    private String acceptanceSuffix() {
         return isAccepted ? "." : " before the link is accepted.";
     }
 }

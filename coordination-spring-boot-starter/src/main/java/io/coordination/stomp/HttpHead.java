@@ -50,7 +50,7 @@ record HttpHead(String firstLine, List<String> headers) {
         private final StringBuilder text = new StringBuilder();
 
         private int size;
-        private boolean isAfterReturn;
+        private boolean isAfterCarriageReturn;
 
         /** {@return the head, or null if more bytes are needed} Consumes no bytes beyond the end of the head. */
         @Nullable
@@ -58,8 +58,8 @@ record HttpHead(String firstLine, List<String> headers) {
             while (bytes.hasRemaining()) {
                 char next = (char) (bytes.get() & 0xff);
                 check(next);
-                isAfterReturn = next == '\r';
-                if (isAfterReturn || (next == '\n' && text.isEmpty())) {
+                isAfterCarriageReturn = next == '\r';
+                if (isAfterCarriageReturn || (next == '\n' && text.isEmpty())) {
                     continue;
                 } else if (next == '\n' && text.charAt(text.length() - 1) == '\n') {
                     return parse();
@@ -74,7 +74,7 @@ record HttpHead(String firstLine, List<String> headers) {
             if (++size > Limits.HEAD_BYTES) {
                 throw new BadInputException(
                         Cause.TOO_LARGE, "its headers have more than " + Limits.HEAD_BYTES + " bytes");
-            } else if (isControl || (isAfterReturn && next != '\n')) {
+            } else if (isControl || (isAfterCarriageReturn && next != '\n')) {
                 throw BadInputException.malformed("it does not speak HTTP");
             }
         }

@@ -51,8 +51,8 @@ final class HttpUpgrade {
     }
 
     static boolean isForWebSocket(HttpHead request) {
-        return lists(request, "Upgrade", "websocket")
-                && lists(request, "Connection", "upgrade")
+        return containsToken(request, "Upgrade", "websocket")
+                && containsToken(request, "Connection", "upgrade")
                 && request.single("Sec-WebSocket-Version").equals(VERSION);
     }
 
@@ -61,7 +61,7 @@ final class HttpUpgrade {
      *
      * @throws BadInputException if the request violates RFC 6455
      */
-    static String answer(HttpHead request) throws BadInputException {
+    static String response(HttpHead request) throws BadInputException {
         Matcher line = firstLine(request, REQUEST_LINE);
         String key = request.single("Sec-WebSocket-Key");
         List<String> protocols = request.elements("Sec-WebSocket-Protocol");
@@ -92,23 +92,23 @@ final class HttpUpgrade {
                 && Arrays.stream(parts).skip(1).map(String::strip).allMatch(PARAMETER.asMatchPredicate());
     }
 
-    static int status(HttpHead answer) throws BadInputException {
-        return Integer.parseInt(firstLine(answer, STATUS_LINE).group("status"));
+    static int status(HttpHead response) throws BadInputException {
+        return Integer.parseInt(firstLine(response, STATUS_LINE).group("status"));
     }
 
     /** Validates a response with status 101 against the key of its request. */
-    static void requireAgreement(HttpHead answer, String key) throws BadInputException {
-        requireHttp11(firstLine(answer, STATUS_LINE));
-        require(answer.single("Upgrade").equalsIgnoreCase("websocket"), "Upgrade must be websocket");
-        require(lists(answer, "Connection", "upgrade"), "Connection must list Upgrade");
-        require(answer.single("Sec-WebSocket-Accept").equals(accept(key)), "Sec-WebSocket-Accept must match the key");
+    static void validateResponse(HttpHead response, String key) throws BadInputException {
+        requireHttp11(firstLine(response, STATUS_LINE));
+        require(response.single("Upgrade").equalsIgnoreCase("websocket"), "Upgrade must be websocket");
+        require(containsToken(response, "Connection", "upgrade"), "Connection must list Upgrade");
+        require(response.single("Sec-WebSocket-Accept").equals(accept(key)), "Sec-WebSocket-Accept must match the key");
         require(
-                answer.elements("Sec-WebSocket-Extensions").isEmpty(),
+                response.elements("Sec-WebSocket-Extensions").isEmpty(),
                 "there must be no extension, as none was requested");
     }
 
-    static boolean isStomp(HttpHead answer) {
-        return answer.single("Sec-WebSocket-Protocol").equals(SUB_PROTOCOL);
+    static boolean isStomp(HttpHead response) {
+        return response.single("Sec-WebSocket-Protocol").equals(SUB_PROTOCOL);
     }
 
     private static String accept(String key) {
@@ -130,13 +130,13 @@ final class HttpUpgrade {
         require(!firstLine.group("version").equals("1.0"), "the version must be HTTP/1.1");
     }
 
-    private static boolean lists(HttpHead head, String header, String word) {
-        return head.elements(header).stream().anyMatch(word::equalsIgnoreCase);
+    private static boolean containsToken(HttpHead head, String header, String token) {
+        return head.elements(header).stream().anyMatch(token::equalsIgnoreCase);
     }
 
-    private static void require(boolean isAllowed, String otherwise) throws BadInputException {
+    private static void require(boolean isAllowed, String message) throws BadInputException {
         if (!isAllowed) {
-            throw BadInputException.malformed(otherwise);
+            throw BadInputException.malformed(message);
         }
     }
 }

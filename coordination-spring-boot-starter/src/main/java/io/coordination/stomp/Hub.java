@@ -26,7 +26,7 @@ final class Hub {
     private static final Logger LOG = LoggerFactory.getLogger(Hub.class);
 
     /** How long to stop accepting connections after a failure. */
-    private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final Duration ACCEPT_RETRY_DELAY = Duration.ofSeconds(1);
 
     final int port;
     private final ServerSocketChannel server;
@@ -84,7 +84,7 @@ final class Hub {
     }
 
     private void accept(SelectionKey key) {
-        Duration wait = pending.waitForRoom();
+        Duration wait = pending.timeUntilCapacity();
         if (!wait.isZero()) {
             pause(key, wait);
             return;
@@ -99,7 +99,7 @@ final class Hub {
                 LOG.warn(
                         "An incoming connection could not be accepted: {}. Retrying in one second.",
                         Texts.failure(e));
-                pause(key, PAUSE);
+                pause(key, ACCEPT_RETRY_DELAY);
             }
         }
     }
@@ -121,8 +121,8 @@ final class Hub {
             Connection connection =
                     new Connection(loop, socket, channel, remote, certificates != null, IncomingRequest::new);
             pending.add(connection, metered, Optional.of(from.getAddress()));
-        } catch (IOException gone) {
-            LOG.debug("An incoming connection was closed before it could be set up.", gone);
+        } catch (IOException ex) {
+            LOG.debug("An incoming connection was closed before it could be set up.", ex);
             close(socket);
         }
     }
@@ -146,12 +146,12 @@ final class Hub {
 
         private final Connection connection;
         private final HttpHead.Reader head = new HttpHead.Reader();
-        private boolean isAnswered;
+        private boolean hasResponded;
 
         IncomingRequest(Connection connection) {
             this.connection = connection;
-            connection.after(Limits.CONNECT, () -> {
-                report(Cause.TOO_LATE, "it sent no request within " + Limits.CONNECT.toSeconds() + " s.");
+            connection.after(Limits.CONNECT_TIMEOUT, () -> {
+                report(Cause.TOO_LATE, "it sent no request within " + Limits.CONNECT_TIMEOUT.toSeconds() + " s.");
                 connection.close();
             });
         }
@@ -159,9 +159,9 @@ final class Hub {
         @Override
         public void read(ByteBuffer bytes) {
             try {
-                HttpHead request = isAnswered ? null : head.read(bytes);
+                HttpHead request = hasResponded ? null : head.read(bytes);
                 if (request != null) {
-                    answer(request, bytes);
+                    handleRequest(request, bytes);
                 }
             } catch (BadInputException e) {
                 report(e.kind, "its request for a WebSocket is not valid: " + e.reason + ".");
@@ -169,7 +169,7 @@ final class Hub {
             }
         }
 
-        private void answer(HttpHead request, ByteBuffer rest) throws BadInputException {
+        private void handleRequest(HttpHead request, ByteBuffer rest) throws BadInputException {
             if (!HttpUpgrade.path(request).equals(PATH)) {
                 refuse("404 Not Found");
             } else if (!request.values("Origin").isEmpty()) {
@@ -181,7 +181,7 @@ final class Hub {
                 report(Cause.TOO_MANY, "The hub has reached its maximum number of links.");
                 refuse("503 Service Unavailable");
             } else {
-                respond(HttpUpgrade.answer(request));
+                respond(HttpUpgrade.response(request));
                 // A pipe opened now would never be notified that this write failed
                 if (!connection.isClosed()) {
                     pipes.open(new StompPipe(connection, false, new HubConversation(), acceptor.accept(), loop), rest);
@@ -196,14 +196,14 @@ final class Hub {
         /** Delays closing the connection, so that the remote end can read the response. */
         private void refuse(String status) {
             respond("HTTP/1.1 " + status + "\r\nContent-Length: 0\r\nConnection: close\r\n\r\n");
-            connection.endOutput();
-            connection.after(Limits.FAREWELL, connection::close);
+            connection.shutdownOutput();
+            connection.after(Limits.CLOSE_TIMEOUT, connection::close);
         }
 
-        private void respond(String answer) {
-            isAnswered = true;
+        private void respond(String handleRequest) {
+            hasResponded = true;
             loop.cancel(connection);
-            connection.write(answer);
+            connection.write(handleRequest);
         }
 
         @Override

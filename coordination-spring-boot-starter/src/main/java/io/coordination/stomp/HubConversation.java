@@ -20,7 +20,7 @@ final class HubConversation implements Conversation {
     private static final Pattern HEART_BEAT = Pattern.compile("[0-9]{1,9},[0-9]{1,9}");
 
     /** @param lastDataNumber the number of the last data message sent to this subscription, or 0 */
-    private record Subscription(String id, AtomicLong lastData) {}
+    private record Subscription(String id, AtomicLong lastDataNumber) {}
 
     /** Keyed by destination. */
     private final Map<String, Subscription> subscriptions = new ConcurrentHashMap<>();
@@ -28,9 +28,9 @@ final class HubConversation implements Conversation {
     private final Acknowledgements acknowledgements = new Acknowledgements();
     private final AtomicLong messages = new AtomicLong();
     private boolean isConnected;
-    private volatile Duration beat = Duration.ZERO;
+    private volatile Duration heartBeatInterval = Duration.ZERO;
     private volatile @Nullable String proofReceipt;
-    private volatile @Nullable String receiptOfCurrent;
+    private volatile @Nullable String currentReceipt;
     private volatile boolean isAccepted;
 
     @Override
@@ -40,7 +40,7 @@ final class HubConversation implements Conversation {
 
     @Override
     public void receive(StompFrame frame, Listener listener) throws BadInputException {
-        receiptOfCurrent = frame.header("receipt")
+        currentReceipt = frame.header("receipt")
                 .filter(receipt -> receipt.length() <= Limits.NAME_CHARACTERS)
                 .orElse(null);
         switch (frame.command()) {
@@ -74,7 +74,7 @@ final class HubConversation implements Conversation {
                         "NACK is not supported: a message is either acknowledged or redelivered.");
             default -> throw BadInputException.malformed("A client must not send " + frame.command() + " frames.");
         }
-        receiptOfCurrent = null;
+        currentReceipt = null;
     }
 
     private void connect(StompFrame frame, Listener listener) throws BadInputException {
@@ -83,13 +83,13 @@ final class HubConversation implements Conversation {
         }
         String versions = frame.header("accept-version").orElse("1.0");
         if (Arrays.stream(versions.split(",", -1)).map(String::strip).noneMatch(VERSION::equals)) {
-            throw Conversation.otherVersion(versions);
+            throw Conversation.unsupportedVersion(versions);
         }
-        beat = heartBeat(frame);
+        heartBeatInterval = heartBeat(frame);
         isConnected = true;
-        listener.received(new Frame.Hello(FrameMapper.greetingIn(frame)));
-        if (!beat.isZero()) {
-            listener.beat(beat);
+        listener.received(new Frame.Hello(FrameMapper.readGreeting(frame)));
+        if (!heartBeatInterval.isZero()) {
+            listener.startHeartbeats(heartBeatInterval);
         }
     }
 
@@ -99,10 +99,10 @@ final class HubConversation implements Conversation {
         if (!HEART_BEAT.matcher(value).matches()) {
             throw BadInputException.malformed("The header heart-beat must be two numbers of milliseconds, such as 0,10000.");
         }
-        long wanted = Long.parseLong(value.substring(value.indexOf(',') + 1));
-        long shortest = Limits.SHORTEST_HEART_BEAT.toMillis();
-        long longest = Limits.LONGEST_HEART_BEAT.toMillis();
-        return Duration.ofMillis(wanted == 0 ? 0 : Math.min(longest, Math.max(shortest, wanted)));
+        long requested = Long.parseLong(value.substring(value.indexOf(',') + 1));
+        long minimum = Limits.MIN_HEART_BEAT.toMillis();
+        long maximum = Limits.MAX_HEART_BEAT.toMillis();
+        return Duration.ofMillis(requested == 0 ? 0 : Math.min(maximum, Math.max(minimum, requested)));
     }
 
     private StompFrame requireConnected(StompFrame frame) throws BadInputException {
@@ -119,10 +119,10 @@ final class HubConversation implements Conversation {
                 throw BadInputException.malformed("A proof has already been sent.");
             }
             proofReceipt = frame.name("receipt");
-            listener.received(new Frame.Proof(FrameMapper.proofIn(frame)));
+            listener.received(new Frame.Proof(FrameMapper.readProof(frame)));
             return;
         } else if (destination.equals(Bundle.DESTINATION)) {
-            listener.received(acknowledgements.withoutRepeats(unbundle(frame.body())));
+            listener.received(acknowledgements.withoutDuplicates(unbundle(frame.body())));
             sendReceipt(frame, listener);
             return;
         }
@@ -147,7 +147,7 @@ final class HubConversation implements Conversation {
             throw BadInputException.malformed(
                     "Subscribe with ack:client: data counts as delivered only once it is acknowledged.");
         } else if (!destination.startsWith(FrameMapper.ROOT) || destination.length() == FrameMapper.ROOT.length()) {
-            throw FrameMapper.unknown(destination);
+            throw FrameMapper.unknownDestination(destination);
         } else if (subscriptions.containsKey(destination)
                 || subscriptions.values().stream().anyMatch(other -> other.id.equals(id))) {
             throw BadInputException.malformed(
@@ -187,7 +187,7 @@ final class HubConversation implements Conversation {
         if (frame instanceof Frame.Welcome welcome) {
             StompFrame connected = StompFrame.of(StompCommand.CONNECTED)
                     .with("version", VERSION)
-                    .with("heart-beat", beat.toMillis() + ",0");
+                    .with("heart-beat", heartBeatInterval.toMillis() + ",0");
             return List.of(
                     FrameMapper.withProof(FrameMapper.withGreeting(connected, welcome.greeting()), welcome.proof()));
         } else if (frame instanceof Frame.Accepted) {
@@ -206,18 +206,18 @@ final class HubConversation implements Conversation {
     }
 
     @Override
-    public boolean takesBundles() {
+    public boolean supportsBundles() {
         return subscriptions.containsKey(Bundle.DESTINATION);
     }
 
     @Override
     public StompFrame bundle(List<Frame> frames, Body body) {
-        // The client may have unsubscribed since takesBundles()
+        // The client may have unsubscribed since supportsBundles()
         Subscription subscription =
                 subscriptions.getOrDefault(Bundle.DESTINATION, new Subscription("", new AtomicLong()));
         for (int i = frames.size() - 1; i >= 0; i--) {
             if (frames.get(i) instanceof Frame.Message message && message.number() > 0) {
-                subscription.lastData.set(message.number());
+                subscription.lastDataNumber.set(message.number());
                 break;
             }
         }
@@ -226,18 +226,18 @@ final class HubConversation implements Conversation {
         headers.put("destination", Bundle.DESTINATION);
         headers.put("subscription", subscription.id);
         headers.put("message-id", Long.toString(messageId));
-        headers.put("ack", Acknowledgements.id(messageId, subscription.lastData.get()));
+        headers.put("ack", Acknowledgements.id(messageId, subscription.lastDataNumber.get()));
         return new StompFrame(StompCommand.MESSAGE, headers, body);
     }
 
     private StompFrame error(Frame.Refused refused) {
-        String reason = Texts.cut(refused.reason(), Limits.REASON_CHARACTERS);
+        String reason = Texts.truncate(refused.reason(), Limits.REASON_CHARACTERS);
         StompFrame error = StompFrame.of(StompCommand.ERROR)
                 .with("version", VERSION)
                 .with("message", LogText.of(reason))
                 .with("content-type", "text/plain;charset=utf-8")
                 .withText(reason);
-        String receipt = receiptOfCurrent;
+        String receipt = currentReceipt;
         return receipt == null ? error : error.with("receipt-id", receipt);
     }
 
@@ -251,11 +251,11 @@ final class HubConversation implements Conversation {
         } else if (subscription == null) {
             return List.of();
         } else if (number != null) {
-            subscription.lastData.set(Long.parseLong(number));
+            subscription.lastDataNumber.set(Long.parseLong(number));
         }
         long messageId = messages.incrementAndGet();
         return List.of(message.with("subscription", subscription.id)
                 .with("message-id", messageId)
-                .with("ack", number == null ? Acknowledgements.id(messageId, subscription.lastData.get()) : number));
+                .with("ack", number == null ? Acknowledgements.id(messageId, subscription.lastDataNumber.get()) : number));
     }
 }

@@ -27,7 +27,7 @@ final class Limits {
 
     static final int SUBSCRIPTIONS = 16;
     static final int NAME_CHARACTERS = 128;
-    static final int WAITING_REPLIES = 256;
+    static final int PENDING_REPLIES = 256;
 
     /** A hub with this many accepted links rejects new requests. Handshakes in progress may still result in a link. */
     static final int LINKS = 128;
@@ -43,19 +43,19 @@ final class Limits {
 
     /**
      * An incoming connection does not evict a connection younger than this. A full backlog of idle clients therefore
-     * delays an instance by {@code GRACE * BACKLOG / PENDING_CONNECTIONS}, which must stay well below {@link #CONNECT}.
+     * delays an instance by {@code GRACE * BACKLOG / PENDING_CONNECTIONS}, which must stay well below {@link #CONNECT_TIMEOUT}.
      */
     static final Duration GRACE = Duration.ofMillis(250);
 
-    static final Duration SHORTEST_HEART_BEAT = Duration.ofSeconds(5);
-    static final Duration LONGEST_HEART_BEAT = Duration.ofMinutes(1);
-    static final Duration CONNECT = Duration.ofSeconds(5);
+    static final Duration MIN_HEART_BEAT = Duration.ofSeconds(5);
+    static final Duration MAX_HEART_BEAT = Duration.ofMinutes(1);
+    static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
     /** The remote end must read a message within this time. */
-    static final Duration SEND = Duration.ofSeconds(10);
+    static final Duration SEND_TIMEOUT = Duration.ofSeconds(10);
 
     /** The remote end must respond to a close frame within this time. */
-    static final Duration FAREWELL = Duration.ofSeconds(2);
+    static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
     private Limits() {}
 }

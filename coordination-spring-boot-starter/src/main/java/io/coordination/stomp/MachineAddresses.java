@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * @param hosts this machine's non-loopback addresses in URI host form, IPv4 first
  */
 record MachineAddresses(List<String> hosts) {
-    private static final int MOST = 6;
+    private static final int MAX_REGISTERED_HOSTS = 6;
     private static final String LOOPBACK = host(InetAddress.getLoopbackAddress());
 
     static MachineAddresses find() {
@@ -32,17 +32,17 @@ record MachineAddresses(List<String> hosts) {
                     network.inetAddresses().forEach(found::add);
                 }
             }
-        } catch (SocketException hidden) {
+        } catch (SocketException ex) {
             LoggerFactory.getLogger(MachineAddresses.class)
                     .warn(
                             "Cannot determine the addresses of this machine." + " Set coordination.peers.advertise. {}",
-                            hidden.toString());
+                            ex.toString());
         }
         return of(found);
     }
 
-    static MachineAddresses of(List<InetAddress> all) {
-        return new MachineAddresses(all.stream()
+    static MachineAddresses of(List<InetAddress> addresses) {
+        return new MachineAddresses(addresses.stream()
                 .filter(address -> !address.isLoopbackAddress() && !address.isLinkLocalAddress())
                 .sorted(Comparator.comparing(Inet6Address.class::isInstance))
                 .map(MachineAddresses::host)
@@ -57,7 +57,7 @@ record MachineAddresses(List<String> hosts) {
 
     /** Returns the hosts to register for a port bound to all addresses. The loopback address comes last. */
     List<String> toRegister() {
-        return Stream.concat(hosts.stream().limit(MOST), Stream.of(LOOPBACK)).toList();
+        return Stream.concat(hosts.stream().limit(MAX_REGISTERED_HOSTS), Stream.of(LOOPBACK)).toList();
     }
 
     /**
@@ -69,9 +69,9 @@ record MachineAddresses(List<String> hosts) {
             return registered;
         }
         int last = registered.size() - 1;
-        List<URI> elsewhere = registered.subList(0, last).stream()
+        List<URI> remoteAddresses = registered.subList(0, last).stream()
                 .filter(address -> !hosts.contains(String.valueOf(address.getHost())))
                 .toList();
-        return elsewhere.isEmpty() ? List.of(registered.get(last)) : elsewhere;
+        return remoteAddresses.isEmpty() ? List.of(registered.get(last)) : remoteAddresses;
     }
 }

@@ -25,25 +25,25 @@ final class OpenPipes {
     }
 
     /** @param initialBytes bytes that have already been received */
-    void open(StompPipe pipe, ByteBuffer first) {
+    void open(StompPipe pipe, ByteBuffer initialBytes) {
         pipes.add(pipe);
         if (closed) {
             pipe.close();
         }
-        var unused = pipe.end.whenComplete((told, never) -> pipes.remove(pipe));
-        pipe.open(first);
+        var unused = pipe.end.whenComplete((result, failure) -> pipes.remove(pipe));
+        pipe.open(initialBytes);
     }
 
     /** Closes all pipes, waits briefly for the responses, and then aborts the remaining pipes. */
     void close() {
         closed = true;
         List<StompPipe> open = List.copyOf(pipes);
-        open.forEach(StompPipe::closeSoon);
+        open.forEach(StompPipe::closeAsync);
         try {
             CompletableFuture.allOf(open.stream().map(pipe -> pipe.end).toArray(CompletableFuture<?>[]::new))
                     .get(1, TimeUnit.SECONDS);
         } catch (TimeoutException | ExecutionException | InterruptedException e) {
-            open.forEach(pipe -> pipe.broken("closed locally"));
+            open.forEach(pipe -> pipe.abort("closed locally"));
             if (e instanceof InterruptedException) {
                 Thread.currentThread().interrupt();
             }

@@ -36,7 +36,7 @@ final class PendingConnections {
     private record Pending(Connection connection, MeteredSocket socket, Optional<InetAddress> source, long since) {}
 
     /** Ordered oldest first. An entry is removed by the thread that ends its connection. */
-    private final List<Pending> all = new CopyOnWriteArrayList<>();
+    private final List<Pending> connections = new CopyOnWriteArrayList<>();
 
     private final RefusalListener refusals;
 
@@ -50,18 +50,18 @@ final class PendingConnections {
     }
 
     /** {@return how long the hub must wait before accepting a connection, or zero} A wait is counted as a refusal. */
-    Duration waitForRoom() {
-        List<Pending> now = List.copyOf(all);
-        if (now.size() < Limits.PENDING_CONNECTIONS) {
+    Duration timeUntilCapacity() {
+        List<Pending> snapshot = List.copyOf(connections);
+        if (snapshot.size() < Limits.PENDING_CONNECTIONS) {
             return Duration.ZERO;
         }
-        Pending next = nextToClose(now);
-        Duration left = next.source.isEmpty() ? Limits.GRACE : Limits.GRACE.minusNanos(System.nanoTime() - next.since);
-        if (left.compareTo(Duration.ZERO) <= 0) {
+        Pending next = nextToClose(snapshot);
+        Duration remaining = next.source.isEmpty() ? Limits.GRACE : Limits.GRACE.minusNanos(System.nanoTime() - next.since);
+        if (remaining.compareTo(Duration.ZERO) <= 0) {
             return Duration.ZERO;
         }
         refusals.refused(Cause.TOO_MANY, TOO_MANY + ADVICE, "new connections temporarily");
-        return left;
+        return remaining;
     }
 
     /**
@@ -70,36 +70,36 @@ final class PendingConnections {
      * @param source the remote address, or empty for a dialed connection
      */
     void add(Connection connection, MeteredSocket socket, Optional<InetAddress> source) {
-        List<Pending> now = List.copyOf(all);
-        if (now.size() >= Limits.PENDING_CONNECTIONS) {
-            Connection old = nextToClose(now).connection;
-            old.fail(refuse(old, Cause.TOO_MANY, TOO_MANY));
+        List<Pending> snapshot = List.copyOf(connections);
+        if (snapshot.size() >= Limits.PENDING_CONNECTIONS) {
+            Connection evicted = nextToClose(snapshot).connection;
+            evicted.fail(refuse(evicted, Cause.TOO_MANY, TOO_MANY));
         }
         Pending pending = new Pending(connection, socket, source, System.nanoTime());
-        all.add(pending);
-        var unused = connection.acceptedOrClosed.thenRun(() -> all.remove(pending));
+        connections.add(pending);
+        var unused = connection.acceptedOrClosed.thenRun(() -> connections.remove(pending));
     }
 
-    private static Pending nextToClose(List<Pending> among) {
-        return among.get(indexToClose(among.stream().map(Pending::source).toList()));
+    private static Pending nextToClose(List<Pending> candidates) {
+        return candidates.get(indexToClose(candidates.stream().map(Pending::source).toList()));
     }
 
     /** @param sources the sources of the connections, oldest first */
     static int indexToClose(List<Optional<InetAddress>> sources) {
         Map<InetAddress, Integer> counts = new HashMap<>();
         sources.forEach(source -> source.ifPresent(address -> counts.merge(address, 1, Integer::sum)));
-        List<Integer> shares = sources.stream()
+        List<Integer> countsBySource = sources.stream()
                 .map(source -> source.map(counts::get).orElse(0))
                 .toList();
-        return shares.indexOf(Collections.max(shares));
+        return countsBySource.indexOf(Collections.max(countsBySource));
     }
 
     /**
      * Closes the largest handshakes. The JDK parses their lists into many small objects, so limiting the number of
      * handshakes is not enough to bound memory.
      */
-    private void limitHandshakes(MeteredSocket reading) throws IOException {
-        List<Pending> largestFirst = new ArrayList<>(all);
+    private void limitHandshakes(MeteredSocket currentSocket) throws IOException {
+        List<Pending> largestFirst = new ArrayList<>(connections);
         largestFirst.sort(Comparator.comparingInt(pending -> -pending.socket.handshakeBytes()));
         int total = largestFirst.stream()
                 .mapToInt(pending -> pending.socket.handshakeBytes())
@@ -108,7 +108,7 @@ final class PendingConnections {
             Pending largest = largestFirst.get(i);
             total -= largest.socket.handshakeBytes();
             IOException failure = refuse(largest.connection, Cause.TOO_LARGE, TOO_LARGE);
-            if (largest.socket.equals(reading)) {
+            if (largest.socket.equals(currentSocket)) {
                 // A TLS channel cannot be closed from within its own read
                 throw failure;
             }

@@ -29,7 +29,7 @@ final class SocketLoop implements Executor, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SocketLoop.class);
 
     private static final int READ_BYTES = 256 * 1024;
-    private static final int MOST_TASKS = 256;
+    private static final int MAX_TASKS_PER_ITERATION = 256;
 
     @FunctionalInterface
     interface Socket {
@@ -38,7 +38,7 @@ final class SocketLoop implements Executor, AutoCloseable {
         void ready(SelectionKey key);
     }
 
-    private record Timed(long at, Object owner, Runnable task) {}
+    private record Timer(long dueAt, Object owner, Runnable task) {}
 
     private final Selector selector;
     private final Thread thread = new Thread(this::run, "coordination-link");
@@ -48,7 +48,7 @@ final class SocketLoop implements Executor, AutoCloseable {
     private volatile boolean ended;
 
     // Guarded by its own monitor
-    private final PriorityQueue<Timed> later = new PriorityQueue<>((one, other) -> Long.signum(one.at - other.at));
+    private final PriorityQueue<Timer> timers = new PriorityQueue<>((first, second) -> Long.signum(first.dueAt - second.dueAt));
 
     // Confined to the loop thread
     private final ByteBuffer bytes = ByteBuffer.allocateDirect(READ_BYTES);
@@ -82,9 +82,9 @@ final class SocketLoop implements Executor, AutoCloseable {
      * canceled.
      */
     void after(Duration delay, Object owner, Runnable task) {
-        Timed timed = new Timed(System.nanoTime() + delay.toNanos(), owner, task);
-        synchronized (later) {
-            later.add(timed);
+        Timer timer = new Timer(System.nanoTime() + delay.toNanos(), owner, task);
+        synchronized (timers) {
+            timers.add(timer);
         }
         if (Thread.currentThread() != thread) {
             selector.wakeup();
@@ -93,8 +93,8 @@ final class SocketLoop implements Executor, AutoCloseable {
 
     /** Cancels all timers of this owner. */
     void cancel(Object owner) {
-        synchronized (later) {
-            later.removeIf(timed -> timed.owner.equals(owner));
+        synchronized (timers) {
+            timers.removeIf(timer -> timer.owner.equals(owner));
         }
     }
 
@@ -125,7 +125,7 @@ final class SocketLoop implements Executor, AutoCloseable {
         if (Thread.currentThread() != thread) {
             try {
                 // The port is released only when the thread has exited
-                thread.join(Limits.FAREWELL.toMillis());
+                thread.join(Limits.CLOSE_TIMEOUT.toMillis());
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
@@ -137,8 +137,8 @@ final class SocketLoop implements Executor, AutoCloseable {
             while (!closed || !tasks.isEmpty()) {
                 waitForSockets();
                 // Limit the batch, so that sockets are read in between
-                runTasks(MOST_TASKS);
-                runLater();
+                runTasks(MAX_TASKS_PER_ITERATION);
+                runDueTimers();
             }
             for (SelectionKey key : selector.keys()) {
                 key.channel().close();
@@ -153,7 +153,7 @@ final class SocketLoop implements Executor, AutoCloseable {
     }
 
     private void waitForSockets() throws IOException {
-        Consumer<SelectionKey> serve = key -> guarded(() -> ((Socket) key.attachment()).ready(key));
+        Consumer<SelectionKey> serve = key -> runGuarded(() -> ((Socket) key.attachment()).ready(key));
         OptionalLong next = nextTimer();
         if (!tasks.isEmpty()) {
             selector.selectNow(serve);
@@ -166,34 +166,34 @@ final class SocketLoop implements Executor, AutoCloseable {
 
     /** Returns only the due time, so that a waiting loop does not retain a timer that is canceled in the meantime. */
     private OptionalLong nextTimer() {
-        synchronized (later) {
-            Timed next = later.peek();
-            return next == null ? OptionalLong.empty() : OptionalLong.of(next.at);
+        synchronized (timers) {
+            Timer next = timers.peek();
+            return next == null ? OptionalLong.empty() : OptionalLong.of(next.dueAt);
         }
     }
 
-    private void runTasks(int most) {
+    private void runTasks(int maxTasks) {
         Runnable task;
-        for (int i = 0; i < most && (task = tasks.poll()) != null; i++) {
-            guarded(task);
+        for (int i = 0; i < maxTasks && (task = tasks.poll()) != null; i++) {
+            runGuarded(task);
         }
     }
 
-    private void runLater() {
+    private void runDueTimers() {
         long now = System.nanoTime();
-        for (Timed next = takeDue(now); next != null; next = takeDue(now)) {
-            guarded(next.task);
+        for (Timer next = takeDue(now); next != null; next = takeDue(now)) {
+            runGuarded(next.task);
         }
     }
 
-    private @Nullable Timed takeDue(long now) {
-        synchronized (later) {
-            Timed next = later.peek();
-            return next != null && next.at - now <= 0 ? later.remove() : null;
+    private @Nullable Timer takeDue(long now) {
+        synchronized (timers) {
+            Timer next = timers.peek();
+            return next != null && next.dueAt - now <= 0 ? timers.remove() : null;
         }
     }
 
-    private static void guarded(Runnable task) {
+    private static void runGuarded(Runnable task) {
         try {
             task.run();
         } catch (RuntimeException | Error e) {

@@ -29,8 +29,8 @@ final class StompCodec {
                 .flip();
     }
 
-    static ByteBuffer write(byte[] head, Body body, ByteBuffer to) {
-        return to.put(head).put(body.buffer()).put((byte) 0);
+    static ByteBuffer write(byte[] head, Body body, ByteBuffer target) {
+        return target.put(head).put(body.buffer()).put((byte) 0);
     }
 
     /** @throws IllegalArgumentException if the headers are longer than allowed */
@@ -53,33 +53,33 @@ final class StompCodec {
         return head;
     }
 
-    private static void escape(StringBuilder to, String text, StompCommand command) {
+    private static void escape(StringBuilder target, String text, StompCommand command) {
         int plain = 0;
         for (int i = 0; command.escapes() && i < text.length(); i++) {
             char next = text.charAt(i);
             if (next == '\\' || next == ':' || next == '\r' || next == '\n') {
-                to.append(text, plain, i).append('\\').append(ESCAPES.charAt(ESCAPED.indexOf(next)));
+                target.append(text, plain, i).append('\\').append(ESCAPES.charAt(ESCAPED.indexOf(next)));
                 plain = i + 1;
             }
         }
-        to.append(text.substring(plain));
+        target.append(text.substring(plain));
     }
 
     /** @param head the command and header lines, including their line terminators */
     static StompFrame read(String head, Body body) throws BadInputException {
         int line = head.indexOf('\n');
-        StompCommand command = command(withoutReturn(head.substring(0, line)));
+        StompCommand command = command(stripCarriageReturn(head.substring(0, line)));
         Map<String, String> headers = new LinkedHashMap<>();
         for (int next = line + 1; next < head.length(); next = line + 1) {
             line = head.indexOf('\n', next);
-            String header = withoutReturn(head.substring(next, line));
+            String header = stripCarriageReturn(head.substring(next, line));
             int colon = header.indexOf(':');
             if (colon < 1) {
                 throw BadInputException.malformed("A header has no name, or no colon after it.");
             }
             // If a header is repeated, the first value wins
             headers.putIfAbsent(
-                    unescaped(header.substring(0, colon), command), unescaped(header.substring(colon + 1), command));
+                    unescape(header.substring(0, colon), command), unescape(header.substring(colon + 1), command));
         }
         if (body.length() > 0 && !command.hasBody()) {
             throw BadInputException.malformed("A " + command + " frame must not have a body.");
@@ -91,13 +91,13 @@ final class StompCodec {
     private static StompCommand command(String name) throws BadInputException {
         try {
             return StompCommand.valueOf(name);
-        } catch (IllegalArgumentException unknown) {
+        } catch (IllegalArgumentException ex) {
             throw BadInputException.malformed(
-                    "A frame begins with an unknown STOMP command: \"" + Texts.cut(name, 20) + "\".");
+                    "A frame begins with an unknown STOMP command: \"" + Texts.truncate(name, 20) + "\".");
         }
     }
 
-    private static String withoutReturn(String line) throws BadInputException {
+    private static String stripCarriageReturn(String line) throws BadInputException {
         String text = line.endsWith("\r") ? line.substring(0, line.length() - 1) : line;
         if (text.indexOf('\r') >= 0) {
             throw BadInputException.malformed("A line contains an embedded carriage return.");
@@ -105,7 +105,7 @@ final class StompCodec {
         return text;
     }
 
-    private static String unescaped(String text, StompCommand command) throws BadInputException {
+    private static String unescape(String text, StompCommand command) throws BadInputException {
         int next = text.indexOf('\\');
         if (next < 0 || !command.escapes()) {
             return text;
@@ -127,7 +127,7 @@ final class StompCodec {
 
     private static void requireMimeType(@Nullable String type) throws BadInputException {
         if (type != null && !MIME_TYPE.matcher(type).matches()) {
-            throw BadInputException.malformed("The content-type is not a valid MIME type: " + Texts.cut(type, 100));
+            throw BadInputException.malformed("The content-type is not a valid MIME type: " + Texts.truncate(type, 100));
         }
     }
 }

@@ -16,17 +16,17 @@ record StompFrame(StompCommand command, Map<String, String> headers, Body body) 
     }
 
     StompFrame with(String name, String value) {
-        Map<String, String> more = new LinkedHashMap<>(headers);
-        more.put(name, value);
-        return new StompFrame(command, more, body);
+        Map<String, String> copy = new LinkedHashMap<>(headers);
+        copy.put(name, value);
+        return new StompFrame(command, copy, body);
     }
 
     StompFrame with(String name, long value) {
         return with(name, Long.toString(value));
     }
 
-    StompFrame with(Body other) {
-        return new StompFrame(command, headers, other);
+    StompFrame with(Body newBody) {
+        return new StompFrame(command, headers, newBody);
     }
 
     StompFrame withText(String text) {
@@ -60,7 +60,7 @@ record StompFrame(StompCommand command, Map<String, String> headers, Body body) 
         }
     }
 
-    long countingNumber(String header) throws BadInputException {
+    long positiveNumber(String header) throws BadInputException {
         long number = number(header);
         if (number < 1) {
             throw BadInputException.malformed(

@@ -45,14 +45,14 @@ final class StompPipe implements Pipe, Connection.Reader, WebSocketCodec.Listene
     private final WebSocketCodec webSocket;
     private final FrameReader frames;
     private final MessagePacker packer;
-    private final AtomicBoolean pongWaits = new AtomicBoolean();
-    private final AtomicInteger waitingReplies = new AtomicInteger();
+    private final AtomicBoolean pongPending = new AtomicBoolean();
+    private final AtomicInteger pendingReplies = new AtomicInteger();
     private final AtomicBoolean closing = new AtomicBoolean();
     private final AtomicBoolean closeSent = new AtomicBoolean();
     private final AtomicBoolean ended = new AtomicBoolean();
     private volatile boolean text;
     private volatile long lastWrite;
-    private volatile @Nullable String farewell;
+    private volatile @Nullable String closeReason;
 
     // Confined to the loop thread
     private long bytesBeforeAcceptance;
@@ -75,10 +75,10 @@ final class StompPipe implements Pipe, Connection.Reader, WebSocketCodec.Listene
     }
 
     /** Starts reading from the connection. Must be called on the loop thread. */
-    void open(ByteBuffer first) {
-        connection.readBy(this);
-        guarded(() -> listener.opened(this));
-        read(first);
+    void open(ByteBuffer initialBytes) {
+        connection.setReader(this);
+        runGuarded(() -> listener.opened(this));
+        read(initialBytes);
     }
 
     @Override
@@ -99,7 +99,7 @@ final class StompPipe implements Pipe, Connection.Reader, WebSocketCodec.Listene
         try {
             List<MessagePacker.Packed> messages = packer.pack(batch, text);
             if (!isClient) {
-                noteAcceptance();
+                recordAcceptance();
             }
             boolean isBusy = System.nanoTime() - lastWrite < BUSY_NANOS;
             send(messages, isBusy ? () -> loop.execute(written) : written);
@@ -108,7 +108,7 @@ final class StompPipe implements Pipe, Connection.Reader, WebSocketCodec.Listene
             String reason = String.valueOf(e.getMessage());
             if (closing.compareAndSet(false, true)) {
                 send(packer.pack(List.of(new Frame.Refused(reason)), text), () -> {});
-                leave(reason, reason);
+                closeGracefully(reason, reason);
             }
         }
     }
@@ -117,7 +117,7 @@ final class StompPipe implements Pipe, Connection.Reader, WebSocketCodec.Listene
      * A dialer calls this only after its listener has checked the hub's frames, because any server can claim
      * acceptance.
      */
-    private void noteAcceptance() {
+    private void recordAcceptance() {
         if (!connection.acceptedOrClosed.isDone() && conversation.isAccepted() && !closing.get()) {
             connection.acceptedOrClosed.complete(null);
         }
@@ -137,7 +137,7 @@ final class StompPipe implements Pipe, Connection.Reader, WebSocketCodec.Listene
                 if (failure == null) {
                     sent.run();
                 } else {
-                    broken("sending failed: " + Texts.failure(failure));
+                    abort("sending failed: " + Texts.failure(failure));
                 }
             });
         }
@@ -149,28 +149,28 @@ final class StompPipe implements Pipe, Connection.Reader, WebSocketCodec.Listene
 
     @Override
     public void reply(StompFrame frame) throws BadInputException {
-        if (waitingReplies.get() >= Limits.WAITING_REPLIES) {
+        if (pendingReplies.get() >= Limits.PENDING_REPLIES) {
             throw new BadInputException(
                     Cause.TOO_MANY,
-                    "The client requests receipts but does not read them: " + Limits.WAITING_REPLIES + " are pending.");
+                    "The client requests receipts but does not read them: " + Limits.PENDING_REPLIES + " are pending.");
         }
         reply(packer.pack(frame, text));
     }
 
     private void reply(MessagePacker.Packed message) {
-        waitingReplies.incrementAndGet();
-        send(List.of(message), waitingReplies::decrementAndGet);
+        pendingReplies.incrementAndGet();
+        send(List.of(message), pendingReplies::decrementAndGet);
     }
 
     @Override
-    public void beat(Duration interval) {
+    public void startHeartbeats(Duration interval) {
         // Send slightly early to allow for network latency
         connection.after(interval.multipliedBy(4).dividedBy(5), () -> {
             if (!ended.get()) {
-                if (waitingReplies.get() == 0) {
+                if (pendingReplies.get() == 0) {
                     reply(new MessagePacker.Packed(ByteBuffer.wrap(new byte[] {'\n'}), text));
                 }
-                beat(interval);
+                startHeartbeats(interval);
             }
         });
     }
@@ -183,7 +183,7 @@ final class StompPipe implements Pipe, Connection.Reader, WebSocketCodec.Listene
         } catch (WebSocketCodec.Violation e) {
             refuse(e.code, Cause.MALFORMED, "the other end violated the WebSocket protocol: " + e.getMessage());
         }
-        noteAcceptance();
+        recordAcceptance();
         if (!connection.acceptedOrClosed.isDone()) {
             bytesBeforeAcceptance += count;
             if (bytesBeforeAcceptance > Limits.TOTAL_BYTES_BEFORE_ACCEPTANCE) {
@@ -201,16 +201,16 @@ final class StompPipe implements Pipe, Connection.Reader, WebSocketCodec.Listene
         boolean isFirstReason = closing.compareAndSet(false, true);
         sendClose(code, reason);
         if (isFirstReason) {
-            guarded(() -> listener.malformed(cause, reason + "."));
+            runGuarded(() -> listener.malformed(cause, reason + "."));
         }
-        broken(reason);
+        abort(reason);
     }
 
     /** A client that sends text messages also receives text messages. */
     @Override
     public void data(ByteBuffer bytes, boolean asText) {
         text |= asText;
-        guarded(() -> {
+        runGuarded(() -> {
             if (!closing.get()) {
                 frames.read(bytes);
             }
@@ -220,8 +220,8 @@ final class StompPipe implements Pipe, Connection.Reader, WebSocketCodec.Listene
     /** Ignores the ping while an earlier pong is still pending. */
     @Override
     public void ping(byte[] payload) {
-        if (pongWaits.compareAndSet(false, true)) {
-            send(WebSocketCodec.PONG, ByteBuffer.wrap(payload), failure -> pongWaits.set(false));
+        if (pongPending.compareAndSet(false, true)) {
+            send(WebSocketCodec.PONG, ByteBuffer.wrap(payload), failure -> pongPending.set(false));
         }
     }
 
@@ -235,33 +235,33 @@ final class StompPipe implements Pipe, Connection.Reader, WebSocketCodec.Listene
         listener.malformed(cause, reason);
     }
 
-    private void guarded(Runnable call) {
+    private void runGuarded(Runnable call) {
         try {
             if (!ended.get()) {
                 call.run();
             }
         } catch (RuntimeException e) {
             LOG.error("The link to {} was closed because of a bug in this library. Please report this.", remote(), e);
-            broken("internal error: " + Texts.reason(e.toString()));
+            abort("internal error: " + Texts.reason(e.toString()));
         }
     }
 
     @Override
     public void close() {
         if (closing.compareAndSet(false, true)) {
-            leave("closed locally", "");
+            closeGracefully("closed locally", "");
         }
     }
 
     /** Closes the pipe after the loop's pending writes. */
-    void closeSoon() {
+    void closeAsync() {
         loop.execute(this::close);
     }
 
     @Override
     public void disconnected() {
         if (closing.compareAndSet(false, true)) {
-            leave("the other end disconnected", "");
+            closeGracefully("the other end disconnected", "");
         }
     }
 
@@ -269,12 +269,12 @@ final class StompPipe implements Pipe, Connection.Reader, WebSocketCodec.Listene
      * Closes the WebSocket after all pending writes, and drops the connection if the remote end does not respond.
      *
      * @param reason the reason reported to the listener
-     * @param said the reason sent to the remote end
+     * @param remoteReason the reason sent to the remote end
      */
-    private void leave(String reason, String said) {
-        farewell = reason;
-        sendClose(WebSocketCodec.NORMAL, said);
-        connection.after(Limits.FAREWELL, () -> broken(reason));
+    private void closeGracefully(String reason, String remoteReason) {
+        closeReason = reason;
+        sendClose(WebSocketCodec.NORMAL, remoteReason);
+        connection.after(Limits.CLOSE_TIMEOUT, () -> abort(reason));
     }
 
     private void sendClose(int code, String reason) {
@@ -286,25 +286,25 @@ final class StompPipe implements Pipe, Connection.Reader, WebSocketCodec.Listene
     @Override
     public void closed(String reason) {
         sendClose(WebSocketCodec.NORMAL, "");
-        broken(reason);
+        abort(reason);
     }
 
     @Override
     public void failed(IOException failure) {
-        broken("the connection broke: " + Texts.failure(failure));
+        abort("the connection broke: " + Texts.failure(failure));
     }
 
     /** Drops the connection. Idempotent. */
-    void broken(String reason) {
+    void abort(String reason) {
         if (ended.compareAndSet(false, true)) {
             closing.set(true);
             connection.close();
-            String own = farewell;
-            loop.execute(() -> tellEnd(own == null ? reason : own));
+            String localReason = closeReason;
+            loop.execute(() -> notifyClosed(localReason == null ? reason : localReason));
         }
     }
 
-    private void tellEnd(String reason) {
+    private void notifyClosed(String reason) {
         try {
             listener.closed(reason);
         } catch (RuntimeException e) {

@@ -13,11 +13,11 @@ final class Texts {
 
     /** {@return the text, truncated and safe to log, for use as the reason passed to a listener} */
     static String reason(String text) {
-        return LogText.of(cut(text, Limits.REASON_CHARACTERS));
+        return LogText.of(truncate(text, Limits.REASON_CHARACTERS));
     }
 
     /** Never splits a surrogate pair. */
-    static String cut(String text, int characters) {
+    static String truncate(String text, int characters) {
         if (text.length() <= characters) {
             return text;
         }
@@ -32,10 +32,10 @@ final class Texts {
 
     /** Truncates the reason to fit into a close frame. */
     static String closeReason(String reason) {
-        String fits = cut(LogText.of(reason), CLOSE_REASON_BYTES);
-        while (fits.getBytes(StandardCharsets.UTF_8).length > CLOSE_REASON_BYTES) {
-            fits = cut(fits, fits.length() - 1);
+        String truncated = truncate(LogText.of(reason), CLOSE_REASON_BYTES);
+        while (truncated.getBytes(StandardCharsets.UTF_8).length > CLOSE_REASON_BYTES) {
+            truncated = truncate(truncated, truncated.length() - 1);
         }
-        return fits;
+        return truncated;
     }
 }

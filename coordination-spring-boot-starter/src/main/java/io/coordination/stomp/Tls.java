@@ -26,7 +26,7 @@ record Tls(SSLContext context, SslOptions options) {
         }
         Tls tls = new Tls(bundle.createSslContext(), bundle.getOptions());
         try {
-            SSLEngine unused = tls.configured(tls.context.createSSLEngine(), true);
+            SSLEngine unused = tls.configure(tls.context.createSSLEngine(), true);
         } catch (IllegalArgumentException e) {
             throw new LinkException(
                     "The SSL bundle of the links has a cipher or protocol that this JVM does not" + " support: " + e.getMessage(),
@@ -36,7 +36,7 @@ record Tls(SSLContext context, SslOptions options) {
     }
 
     /** Creates a configuration that has no certificate for this instance and uses the JVM's trusted authorities. */
-    static Tls ofThisJvm() {
+    static Tls jvmDefault() {
         try {
             return new Tls(SSLContext.getDefault(), SslOptions.NONE);
         } catch (NoSuchAlgorithmException e) {
@@ -45,7 +45,7 @@ record Tls(SSLContext context, SslOptions options) {
     }
 
     TlsChannel client(MeteredSocket socket, String host, int port) {
-        SSLEngine engine = configured(context.createSSLEngine(host, port), true);
+        SSLEngine engine = configure(context.createSSLEngine(host, port), true);
         return ClientTlsChannel.newBuilder(socket, engine)
                 .withSessionInitCallback(session -> socket.endHandshake())
                 .build();
@@ -53,16 +53,16 @@ record Tls(SSLContext context, SslOptions options) {
 
     TlsChannel server(MeteredSocket socket) {
         return ServerTlsChannel.newBuilder(socket, context)
-                .withEngineFactory(certificates -> configured(certificates.createSSLEngine(), false))
+                .withEngineFactory(certificates -> configure(certificates.createSSLEngine(), false))
                 .withSessionInitCallback(session -> socket.endHandshake())
                 .build();
     }
 
-    SSLEngine withoutSocket() {
-        return configured(context.createSSLEngine(), false);
+    SSLEngine standaloneEngine() {
+        return configure(context.createSSLEngine(), false);
     }
 
-    private SSLEngine configured(SSLEngine engine, boolean isClient) {
+    private SSLEngine configure(SSLEngine engine, boolean isClient) {
         engine.setUseClientMode(isClient);
         SSLParameters parameters = engine.getSSLParameters();
         parameters.setEndpointIdentificationAlgorithm(isClient ? "HTTPS" : null);

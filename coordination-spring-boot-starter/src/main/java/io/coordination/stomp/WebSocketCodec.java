@@ -29,16 +29,16 @@ final class WebSocketCodec {
     private static final int INVALID_TEXT = 1007;
     static final int TOO_LARGE = 1009;
 
-    private static final int KIND = 0x0f;
+    private static final int OPCODE_MASK = 0x0f;
     private static final int RESERVED = 0x70;
     private static final int LAST = 0x80;
     private static final int MASKED = 0x80;
     private static final int SHORT_LENGTH = 0x7f;
     private static final int LENGTH_OF_TWO_BYTES = 126;
     private static final int LENGTH_OF_EIGHT_BYTES = 127;
-    private static final int LONGEST_CONTROL = 125;
-    private static final int LONGEST_HEAD = 14;
-    private static final int DECODED_AT_ONCE = 512;
+    private static final int MAX_CONTROL_PAYLOAD = 125;
+    private static final int MAX_HEAD_BYTES = 14;
+    private static final int DECODE_BUFFER_SIZE = 512;
 
     /** Masking keys must be unpredictable, or an attacker could control the bytes on the wire. */
     private static final SecureRandom KEYS = new SecureRandom();
@@ -70,21 +70,21 @@ final class WebSocketCodec {
 
     private final boolean isMasked;
     private final Listener listener;
-    private final ByteBuffer head = ByteBuffer.allocate(LONGEST_HEAD);
-    private final ByteBuffer control = ByteBuffer.allocate(LONGEST_CONTROL);
-    private final CharsetDecoder characters = StandardCharsets.UTF_8.newDecoder();
-    private final ByteBuffer halfCharacter = ByteBuffer.allocate(2 * Long.BYTES);
+    private final ByteBuffer head = ByteBuffer.allocate(MAX_HEAD_BYTES);
+    private final ByteBuffer control = ByteBuffer.allocate(MAX_CONTROL_PAYLOAD);
+    private final CharsetDecoder utf8Decoder = StandardCharsets.UTF_8.newDecoder();
+    private final ByteBuffer partialCharacter = ByteBuffer.allocate(2 * Long.BYTES);
 
     // TEXT or BINARY within a message, otherwise 0
-    private int message;
+    private int messageOpcode;
 
     private boolean isClosed;
 
     // The frame that is being read
-    private int kind;
+    private int opcode;
     private boolean isLast;
     private int key;
-    private long left;
+    private long remaining;
     private boolean isInPayload;
 
     /** @param isMasked whether the remote end must mask its frames, as clients do */
@@ -97,7 +97,7 @@ final class WebSocketCodec {
     void read(ByteBuffer bytes) throws Violation {
         while (bytes.hasRemaining() && !isClosed) {
             if (isInPayload) {
-                takePayload(bytes);
+                consumePayload(bytes);
             } else {
                 head.put(bytes.get());
                 if (head.position() == headLength()) {
@@ -113,88 +113,88 @@ final class WebSocketCodec {
             return 2;
         }
         int length = head.get(1) & SHORT_LENGTH;
-        int more = length == LENGTH_OF_TWO_BYTES ? Short.BYTES : length == LENGTH_OF_EIGHT_BYTES ? Long.BYTES : 0;
-        return 2 + more + ((head.get(1) & MASKED) == 0 ? 0 : Integer.BYTES);
+        int extendedLengthBytes = length == LENGTH_OF_TWO_BYTES ? Short.BYTES : length == LENGTH_OF_EIGHT_BYTES ? Long.BYTES : 0;
+        return 2 + extendedLengthBytes + ((head.get(1) & MASKED) == 0 ? 0 : Integer.BYTES);
     }
 
     private void begin() throws Violation {
         int first = head.get(0);
         int length = head.get(1) & SHORT_LENGTH;
         boolean masked = (head.get(1) & MASKED) != 0;
-        kind = first & KIND;
+        opcode = first & OPCODE_MASK;
         isLast = (first & LAST) != 0;
-        left = length == LENGTH_OF_TWO_BYTES
+        remaining = length == LENGTH_OF_TWO_BYTES
                 ? head.getShort(2) & 0xffff
                 : length == LENGTH_OF_EIGHT_BYTES ? head.getLong(2) : length;
         key = masked ? Integer.reverseBytes(head.getInt(head.position() - Integer.BYTES)) : 0;
         head.clear();
         require((first & RESERVED) == 0, "a frame sets the bits of an extension that was not negotiated");
         require(masked == isMasked, isMasked ? "a client frame is not masked" : "a server frame is masked");
-        require(left >= 0, "a frame has a negative length");
-        if (kind >= CLOSE) {
-            require(kind <= PONG, "a frame has the unknown opcode " + kind);
-            require(isLast && left <= LONGEST_CONTROL, "a control frame is fragmented or too long");
+        require(remaining >= 0, "a frame has a negative length");
+        if (opcode >= CLOSE) {
+            require(opcode <= PONG, "a frame has the unknown opcode " + opcode);
+            require(isLast && remaining <= MAX_CONTROL_PAYLOAD, "a control frame is fragmented or too long");
         } else {
-            require(kind <= BINARY, "a frame has the unknown opcode " + kind);
+            require(opcode <= BINARY, "a frame has the unknown opcode " + opcode);
             require(
-                    (kind == CONTINUATION) == (message != 0),
+                    (opcode == CONTINUATION) == (messageOpcode != 0),
                     "a message begins inside another message, or a continuation frame has no message" + " to continue");
-            message = kind == CONTINUATION ? message : kind;
+            messageOpcode = opcode == CONTINUATION ? messageOpcode : opcode;
         }
         isInPayload = true;
-        if (left == 0) {
+        if (remaining == 0) {
             end();
         }
     }
 
-    private static void require(boolean isAllowed, String otherwise) throws Violation {
+    private static void require(boolean isAllowed, String problem) throws Violation {
         if (!isAllowed) {
-            throw new Violation(PROTOCOL_ERROR, otherwise);
+            throw new Violation(PROTOCOL_ERROR, problem);
         }
     }
 
-    private static void requireUtf8(boolean isValid, String otherwise) throws Violation {
+    private static void requireUtf8(boolean isValid, String problem) throws Violation {
         if (!isValid) {
-            throw new Violation(INVALID_TEXT, otherwise);
+            throw new Violation(INVALID_TEXT, problem);
         }
     }
 
-    private void takePayload(ByteBuffer bytes) throws Violation {
-        int size = (int) Math.min(left, bytes.remaining());
-        ByteBuffer piece = bytes.slice(bytes.position(), size);
+    private void consumePayload(ByteBuffer bytes) throws Violation {
+        int size = (int) Math.min(remaining, bytes.remaining());
+        ByteBuffer chunk = bytes.slice(bytes.position(), size);
         bytes.position(bytes.position() + size);
         if (key != 0) {
-            mask(piece, key);
+            mask(chunk, key);
             key = Integer.rotateRight(key, Byte.SIZE * size);
         }
-        left -= size;
-        if (kind >= CLOSE) {
-            control.put(piece);
+        remaining -= size;
+        if (opcode >= CLOSE) {
+            control.put(chunk);
         } else {
-            if (message == TEXT) {
-                requireText(piece.duplicate());
+            if (messageOpcode == TEXT) {
+                requireText(chunk.duplicate());
             }
-            listener.data(piece, message == TEXT);
+            listener.data(chunk, messageOpcode == TEXT);
         }
-        if (left == 0) {
+        if (remaining == 0) {
             end();
         }
     }
 
     private void end() throws Violation {
         isInPayload = false;
-        if (kind >= CLOSE) {
+        if (opcode >= CLOSE) {
             byte[] payload = new byte[control.flip().remaining()];
             control.get(payload).clear();
-            if (kind == PING) {
+            if (opcode == PING) {
                 listener.ping(payload);
-            } else if (kind == CLOSE) {
+            } else if (opcode == CLOSE) {
                 isClosed = true;
                 listener.closed(closeReason(payload));
             }
         } else if (isLast) {
-            requireUtf8(message == BINARY || halfCharacter.position() == 0, "a text message ends in the middle of a character");
-            message = 0;
+            requireUtf8(messageOpcode == BINARY || partialCharacter.position() == 0, "a text message ends in the middle of a character");
+            messageOpcode = 0;
         }
     }
 
@@ -219,31 +219,31 @@ final class WebSocketCodec {
     }
 
     /** A character may span two chunks. */
-    private void requireText(ByteBuffer piece) throws Violation {
-        CharBuffer unused = CharBuffer.allocate(DECODED_AT_ONCE);
-        while (halfCharacter.position() > 0 && piece.hasRemaining()) {
-            decode(halfCharacter.put(piece.get()).flip(), unused);
-            halfCharacter.compact();
+    private void requireText(ByteBuffer chunk) throws Violation {
+        CharBuffer scratch = CharBuffer.allocate(DECODE_BUFFER_SIZE);
+        while (partialCharacter.position() > 0 && chunk.hasRemaining()) {
+            decode(partialCharacter.put(chunk.get()).flip(), scratch);
+            partialCharacter.compact();
         }
-        decode(piece, unused);
-        halfCharacter.put(piece);
+        decode(chunk, scratch);
+        partialCharacter.put(chunk);
     }
 
     /** Consumes all bytes except those of a trailing incomplete character. */
-    private void decode(ByteBuffer bytes, CharBuffer unused) throws Violation {
+    private void decode(ByteBuffer bytes, CharBuffer scratch) throws Violation {
         CoderResult result;
         do {
-            result = characters.decode(bytes, unused.clear(), false);
+            result = utf8Decoder.decode(bytes, scratch.clear(), false);
         } while (result.isOverflow());
         requireUtf8(!result.isError(), "a text message is not valid UTF-8");
     }
 
     /** Returns the frame head for this payload. For a client, also masks the payload in place. */
-    static ByteBuffer head(int kind, ByteBuffer payload, boolean isClient) {
+    static ByteBuffer head(int opcode, ByteBuffer payload, boolean isClient) {
         int length = payload.remaining();
         int masked = isClient ? MASKED : 0;
-        ByteBuffer head = ByteBuffer.allocate(LONGEST_HEAD).put((byte) (LAST | kind));
-        if (length <= LONGEST_CONTROL) {
+        ByteBuffer head = ByteBuffer.allocate(MAX_HEAD_BYTES).put((byte) (LAST | opcode));
+        if (length <= MAX_CONTROL_PAYLOAD) {
             head.put((byte) (masked | length));
         } else if (length <= 0xffff) {
             head.put((byte) (masked | LENGTH_OF_TWO_BYTES)).putShort((short) length);
@@ -271,9 +271,9 @@ final class WebSocketCodec {
         ByteBuffer view = bytes.slice().order(ByteOrder.LITTLE_ENDIAN);
         int next = 0;
         int end = view.limit();
-        long twice = (long) key << Integer.SIZE | key & 0xffffffffL;
+        long wideKey = (long) key << Integer.SIZE | key & 0xffffffffL;
         for (; next <= end - Long.BYTES; next += Long.BYTES) {
-            view.putLong(next, view.getLong(next) ^ twice);
+            view.putLong(next, view.getLong(next) ^ wideKey);
         }
         for (int rest = 0; next < end; next++, rest++) {
             view.put(next, (byte) (view.get(next) ^ key >>> Byte.SIZE * rest));

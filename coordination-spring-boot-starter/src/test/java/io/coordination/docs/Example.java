@@ -25,16 +25,16 @@ record Example(String page, long line, String language, String text) {
     private static final Pattern FENCES =
             Pattern.compile("^(<!-- fragment -->\n)?```(\\w+)\n(.*?)^```$", Pattern.MULTILINE | Pattern.DOTALL);
 
-    static List<Example> in(String language) throws IOException {
+    static List<Example> findAll(String language) throws IOException {
         List<Example> examples = new ArrayList<>();
         for (Path page : pages()) {
             String text = Files.readString(page);
             Matcher fences = FENCES.matcher(text);
             while (fences.find()) {
                 if (fences.group(1) == null && fences.group(2).equals(language)) {
-                    long before = text.substring(0, fences.start(3)).lines().count();
+                    long precedingLines = text.substring(0, fences.start(3)).lines().count();
                     String path = PROJECT.relativize(page).toString();
-                    examples.add(new Example(path, before + 1, language, fences.group(3)));
+                    examples.add(new Example(path, precedingLines + 1, language, fences.group(3)));
                 }
             }
         }
@@ -52,14 +52,14 @@ record Example(String page, long line, String language, String text) {
     }
 
     /** Converts the file name to camel case: {@code durable-messages.md} becomes {@code DurableMessages}. */
-    String titleOfPage() {
+    String pageTitle() {
         String file = page.substring(page.lastIndexOf('/') + 1, page.lastIndexOf('.'));
         return Pattern.compile("(?:^|-)(\\w)")
                 .matcher(file)
                 .replaceAll(first -> first.group(1).toUpperCase(Locale.ROOT));
     }
 
-    String at(long offset) {
+    String location(long offset) {
         return page + ":" + (line + offset);
     }
 }

@@ -43,10 +43,10 @@ final class ExampleClass extends SimpleJavaFileObject {
             import org.springframework.transaction.event.*;
             """.replace('\n', ' ');
 
-    private static final Pattern OWN_IMPORT = Pattern.compile("^import .*;", Pattern.MULTILINE);
+    private static final Pattern IMPORT_STATEMENT = Pattern.compile("^import .*;", Pattern.MULTILINE);
 
     /** Blocks are separated by blank lines, except where the next line is indented. */
-    private static final Pattern BETWEEN_PIECES = Pattern.compile("\n\n(?=[^\\s}])");
+    private static final Pattern BLOCK_SEPARATOR = Pattern.compile("\n\n(?=[^\\s}])");
 
     private static final Pattern MEMBER =
             Pattern.compile("(//.*\n)*(@|(public|static|abstract|class|record|interface|enum|void) )");
@@ -59,23 +59,23 @@ final class ExampleClass extends SimpleJavaFileObject {
         super(URI.create("string:///io/coordination/docs/" + nameOf(example) + ".java"), Kind.SOURCE);
         this.example = example;
         String text = example.text();
-        String ownImports =
-                OWN_IMPORT.matcher(text).results().map(MatchResult::group).collect(Collectors.joining());
+        String exampleImports =
+                IMPORT_STATEMENT.matcher(text).results().map(MatchResult::group).collect(Collectors.joining());
         StringBuilder members = new StringBuilder();
         StringBuilder statements = new StringBuilder();
-        for (String piece : BETWEEN_PIECES.split(OWN_IMPORT.matcher(text).replaceAll(""))) {
-            boolean isMember = MEMBER.matcher(piece).lookingAt();
-            String asManyLines = piece.replaceAll("[^\n]+", "");
-            members.append(isMember ? piece : asManyLines).append("\n\n");
-            statements.append(isMember ? asManyLines : piece).append("\n\n");
+        for (String block : BLOCK_SEPARATOR.split(IMPORT_STATEMENT.matcher(text).replaceAll(""))) {
+            boolean isMember = MEMBER.matcher(block).lookingAt();
+            String blankLines = block.replaceAll("[^\n]+", "");
+            members.append(isMember ? block : blankLines).append("\n\n");
+            statements.append(isMember ? blankLines : block).append("\n\n");
         }
         lines = members.chars().filter(c -> c == '\n').count();
-        source = "package io.coordination.docs; " + IMPORTS + ownImports + "class " + nameOf(example)
+        source = "package io.coordination.docs; " + IMPORTS + exampleImports + "class " + nameOf(example)
                 + " extends Surroundings {\n" + members + "void example() throws Exception {" + statements + "}}";
     }
 
     static String nameOf(Example example) {
-        return example.titleOfPage() + example.line();
+        return example.pageTitle() + example.line();
     }
 
     @Override
@@ -84,7 +84,7 @@ final class ExampleClass extends SimpleJavaFileObject {
     }
 
     /** Maps a line of the generated source to its location on the page. */
-    String placeOf(long lineOfSource) {
-        return example.at((lineOfSource - 2) % lines);
+    String locationOf(long sourceLine) {
+        return example.location((sourceLine - 2) % lines);
     }
 }

@@ -45,17 +45,17 @@ import org.springframework.core.io.ByteArrayResource;
 /** Verifies the examples in {@code docs} and the README: the code runs in an application, and the properties exist. */
 class ExamplesTests {
 
-    private static final Pattern WORK = Pattern.compile("(?:orders|payments|seats)\\.(?!refund)(\\w+)\\(");
+    private static final Pattern SHOP_CALL = Pattern.compile("(?:orders|payments|seats)\\.(?!refund)(\\w+)\\(");
 
     @EnableAutoConfiguration
     static class Application {}
 
     @TestFactory
-    Stream<DynamicTest> codeRunsAndReachesItsWork(@TempDir Path classes) throws IOException {
-        List<Example> examples = Example.in("java");
+    Stream<DynamicTest> examplesRunAndCallTheShop(@TempDir Path classes) throws IOException {
+        List<Example> examples = Example.findAll("java");
         assertThat(compile(examples.stream().map(ExampleClass::new).toList(), classes))
                 .isEmpty();
-        return examples.stream().map(example -> DynamicTest.dynamicTest(example.at(0), () -> run(example, classes)));
+        return examples.stream().map(example -> DynamicTest.dynamicTest(example.location(0), () -> run(example, classes)));
     }
 
     private static void run(Example example, Path classes) throws Exception {
@@ -78,11 +78,11 @@ class ExamplesTests {
                         for (Method method : type.getDeclaredMethods()) {
                             call(method, context);
                         }
-                        List<String> done = context.getBean(Surroundings.Shop.class).done;
-                        WORK.matcher(example.text())
+                        List<String> calls = context.getBean(Surroundings.Shop.class).done;
+                        SHOP_CALL.matcher(example.text())
                                 .results()
-                                .forEach(work -> await().untilAsserted(() ->
-                                        assertThat(done).anyMatch(line -> line.startsWith(work.group(1)))));
+                                .forEach(shopCall -> await().untilAsserted(() ->
+                                        assertThat(calls).anyMatch(line -> line.startsWith(shopCall.group(1)))));
                     });
         }
     }
@@ -111,37 +111,37 @@ class ExamplesTests {
 
     @Test
     void propertiesExist() throws IOException {
-        for (Example example : Example.in("yaml")) {
-            assertThatCode(() -> bind(example)).as(example.at(0)).doesNotThrowAnyException();
+        for (Example example : Example.findAll("yaml")) {
+            assertThatCode(() -> bind(example)).as(example.location(0)).doesNotThrowAnyException();
         }
     }
 
     private static void bind(Example example) throws IOException {
         var text = new ByteArrayResource(example.text().getBytes(StandardCharsets.UTF_8));
-        var sources = ConfigurationPropertySources.from(new YamlPropertySourceLoader().load(example.at(0), text));
-        var nothingUnknown = new NoUnboundElementsBindHandler(BindHandler.DEFAULT);
+        var sources = ConfigurationPropertySources.from(new YamlPropertySourceLoader().load(example.location(0), text));
+        var failOnUnknown = new NoUnboundElementsBindHandler(BindHandler.DEFAULT);
 
         Object unused =
-                new Binder(sources).bind("coordination", Bindable.of(CoordinationProperties.class), nothingUnknown);
+                new Binder(sources).bind("coordination", Bindable.of(CoordinationProperties.class), failOnUnknown);
     }
 
     private static List<String> compile(List<ExampleClass> examples, Path classes) throws IOException {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
-        DiagnosticCollector<JavaFileObject> found = new DiagnosticCollector<>();
+        DiagnosticCollector<JavaFileObject> diagnostics = new DiagnosticCollector<>();
         try (StandardJavaFileManager files =
-                compiler.getStandardFileManager(found, Locale.ROOT, StandardCharsets.UTF_8)) {
+                compiler.getStandardFileManager(diagnostics, Locale.ROOT, StandardCharsets.UTF_8)) {
             files.setLocationFromPaths(StandardLocation.CLASS_OUTPUT, List.of(classes));
             List<String> options = List.of("-parameters", "-proc:none", "-Xlint:deprecation,removal,unchecked");
-            Object unused = compiler.getTask(null, files, found, options, null, examples)
+            Object unused = compiler.getTask(null, files, diagnostics, options, null, examples)
                     .call();
         }
-        return found.getDiagnostics().stream().map(ExamplesTests::inWords).toList();
+        return diagnostics.getDiagnostics().stream().map(ExamplesTests::format).toList();
     }
 
-    private static String inWords(Diagnostic<? extends JavaFileObject> problem) {
+    private static String format(Diagnostic<? extends JavaFileObject> problem) {
         String message = problem.getMessage(Locale.ROOT);
         return problem.getSource() instanceof ExampleClass example
-                ? example.placeOf(problem.getLineNumber()) + ": " + message
+                ? example.locationOf(problem.getLineNumber()) + ": " + message
                 : message;
     }
 }

@@ -83,7 +83,7 @@ class IdempotencyKeyTests {
     }
 
     @Test
-    void aRepeatedRequestGetsTheFirstAnswerUnlessItsBodyOrUserDiffers() throws Exception {
+    void repeatedRequestReturnsTheFirstResponse() throws Exception {
         try (ConfigurableApplicationContext application = new SpringApplicationBuilder(Application.class)
                 .run("--server.address=127.0.0.1", "--server.port=0", "--coordination.store=local")) {
             URI orders = URI.create(

@@ -19,7 +19,7 @@ class LinksTests {
 
     @ParameterizedTest
     @ValueSource(strings = {"..", "../docs", "../benchmarks", "../sample-app"})
-    void eachLinkLeadsToAFileAndAHeading(Path folder) throws IOException {
+    void everyLinkTargetExists(Path folder) throws IOException {
         List<String> broken = new ArrayList<>();
         int links = 0;
         try (var pages = Files.newDirectoryStream(folder, "*.md")) {

@@ -27,17 +27,17 @@ class NamedTestsTests {
             Pattern.compile("`(?:(\\w+(?:Tests|Contract))(?:\\.(\\w+))?|([a-z]+(?:[A-Z][a-z]*){4,}))`");
 
     @Test
-    void everyTestThatTheDocumentationNamesIsThere() throws IOException {
-        Map<String, String> sources = sourcesOfTests();
+    void everyTestCitedInTheDocumentationExists() throws IOException {
+        Map<String, String> sources = testSources();
         String all = String.join("\n", sources.values());
         List<String> missing = new ArrayList<>();
-        int named = 0;
+        int referenceCount = 0;
         List<Path> pages = new ArrayList<>(files(PROJECT.resolve("docs"), ".md"));
         pages.add(PROJECT.resolve("CONTRIBUTING.md"));
         for (Path page : pages) {
             Matcher test = TEST.matcher(Files.readString(page));
             while (test.find()) {
-                named++;
+                referenceCount++;
                 String type = test.group(1);
                 String method = type == null ? test.group(3) : test.group(2);
                 String source = type == null ? all : sources.getOrDefault(type, "");
@@ -47,10 +47,10 @@ class NamedTestsTests {
             }
         }
         assertThat(missing).isEmpty();
-        assertThat(named).isGreaterThan(100);
+        assertThat(referenceCount).isGreaterThan(100);
     }
 
-    private static Map<String, String> sourcesOfTests() throws IOException {
+    private static Map<String, String> testSources() throws IOException {
         Map<String, String> sources = new HashMap<>();
         try (Stream<Path> modules = Files.walk(PROJECT, 3)) {
             for (Path module : modules.filter(directory -> Files.isDirectory(directory.resolve("src")))

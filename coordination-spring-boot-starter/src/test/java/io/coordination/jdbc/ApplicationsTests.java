@@ -26,42 +26,42 @@ import org.junit.jupiter.params.ParameterizedClass;
 @StoreSource
 class ApplicationsTests {
 
-    private static final String ADDED = ",\n    application varchar(255)";
+    private static final String APPLICATION_COLUMN = ",\n    application varchar(255)";
 
     private final Resource seat = Resource.of("seat", UUID.randomUUID().toString());
-    private final DataSource data;
+    private final DataSource dataSource;
 
     ApplicationsTests(RealDatabase database) {
-        data = database.dataSource();
+        dataSource = database.dataSource();
     }
 
     @Test
-    void haveLocksTokensAndStatesOfTheirOwn() throws Exception {
-        List<Boolean> apart = sellInBoth("apart_", "");
-        assertThat(apart).containsExactly(true, true, true);
+    void applicationsHaveSeparateLocksTokensAndStates() throws Exception {
+        List<Boolean> isolated = sellInBoth("apart_", "");
+        assertThat(isolated).containsExactly(true, true, true);
     }
 
     @Test
-    void shareThemInTablesOfTheFirstRelease() throws Exception {
-        List<Boolean> apart = sellInBoth("shared_", ADDED);
-        assertThat(apart).containsExactly(false, false, false);
+    void applicationsShareRowsInFirstReleaseTables() throws Exception {
+        List<Boolean> isolated = sellInBoth("shared_", APPLICATION_COLUMN);
+        assertThat(isolated).containsExactly(false, false, false);
     }
 
     /** Returns, for locks, tokens and states, whether the second application can repeat what the first one did. */
-    private List<Boolean> sellInBoth(String prefix, String removed) throws Exception {
+    private List<Boolean> sellInBoth(String prefix, String omittedColumn) throws Exception {
         for (String script : List.of(LockTable.SCRIPT, FenceTable.SCRIPT, StateTable.SCRIPT)) {
             RealDatabase.run(
-                    data, script, sql -> sql.replace("coordination_", prefix).replace(removed, ""));
+                    dataSource, script, sql -> sql.replace("coordination_", prefix).replace(omittedColumn, ""));
         }
         return List.of(
-                locks(prefix, "shop", 1) && locks(prefix, "bar", 2),
-                writes(prefix, "shop", 9) && writes(prefix, "bar", 8),
-                changes(prefix, "shop") && changes(prefix, "bar"));
+                canLock(prefix, "shop", 1) && canLock(prefix, "bar", 2),
+                canWrite(prefix, "shop", 9) && canWrite(prefix, "bar", 8),
+                canChangeState(prefix, "shop") && canChangeState(prefix, "bar"));
     }
 
-    private boolean locks(String prefix, String application, long ticket) throws Exception {
+    private boolean canLock(String prefix, String application, long ticket) throws Exception {
         JdbcLeaseStore store =
-                new JdbcLeaseStore(data, new LockTable(prefix + "lock", application), Duration.ofSeconds(30), null);
+                new JdbcLeaseStore(dataSource, new LockTable(prefix + "lock", application), Duration.ofSeconds(30), null);
         ProcessId self = new ProcessId(application, 1);
         LeaseRequest request = new LeaseRequest(
                 seat, new Ticket(ticket, self), Duration.ofHours(1), new Holder(self, "test"), new Moment(0, 0));
@@ -71,19 +71,19 @@ class ApplicationsTests {
         return isGranted;
     }
 
-    private boolean writes(String prefix, String application, long token) {
-        JdbcFencingGuard guard = new JdbcFencingGuard(data, new FenceTable(prefix + "fence", application));
+    private boolean canWrite(String prefix, String application, long token) {
+        JdbcFencingGuard guard = new JdbcFencingGuard(dataSource, new FenceTable(prefix + "fence", application));
         try {
-            Place.transaction(data).executeWithoutResult(status -> guard.check(seat, new FencingToken(token)));
+            TransactionScenario.transaction(dataSource).executeWithoutResult(status -> guard.check(seat, new FencingToken(token)));
             return true;
         } catch (StaleTokenException stale) {
             return false;
         }
     }
 
-    private boolean changes(String prefix, String application) throws Exception {
+    private boolean canChangeState(String prefix, String application) throws Exception {
         try (StateManagers managers = StateManagers.create()) {
-            return new SharedStates(managers, new JdbcStateStore(data, new StateTable(prefix + "state", application)))
+            return new SharedStates(managers, new JdbcStateStore(dataSource, new StateTable(prefix + "state", application)))
                     .of(CallersTransactionTests.ORDER, seat.key())
                     .fire("pay")
                     .isDone();

@@ -1,7 +1,7 @@
 package io.coordination.jdbc;
 
-import static io.coordination.jdbc.StoreAtHand.releaseOf;
-import static io.coordination.jdbc.StoreAtHand.request;
+import static io.coordination.jdbc.LeaseStoreFixture.releaseOf;
+import static io.coordination.jdbc.LeaseStoreFixture.request;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 
@@ -33,49 +33,49 @@ import org.junit.jupiter.params.ParameterizedClass;
 @Timeout(120)
 class BatchesTests {
 
-    private final StoreAtHand under;
+    private final LeaseStoreFixture store;
 
-    BatchesTests(StoreAtHand.Kind kind) {
-        under = new StoreAtHand(kind);
+    BatchesTests(LeaseStoreFixture.Kind kind) {
+        store = new LeaseStoreFixture(kind);
     }
 
     @AfterEach
     void close() throws Exception {
-        under.close();
+        store.close();
     }
 
     @Test
-    void eachRequestOfAFullBatchGetsItsOwnAnswer() throws Exception {
-        List<LeaseRequest> others = requests(LeaseBatches.MAXIMUM_SIZE, "b").stream()
-                .filter(BatchesTests::isOfOther)
+    void eachRequestInAFullBatchGetsItsOwnResponse() throws Exception {
+        List<LeaseRequest> otherRequests = requests(LeaseBatches.MAXIMUM_SIZE, "b").stream()
+                .filter(BatchesTests::isHeldByOther)
                 .toList();
-        assertThat(joined(under.batches.acquire(others))).hasOnlyElementsOfType(AcquireAnswer.Granted.class);
-        List<LeaseRequest> mine = requests(LeaseBatches.MAXIMUM_SIZE, "a");
-        List<Boolean> free = mine.stream().map(request -> !isOfOther(request)).toList();
+        assertThat(joinAll(store.batches.acquire(otherRequests))).hasOnlyElementsOfType(AcquireAnswer.Granted.class);
+        List<LeaseRequest> ownRequests = requests(LeaseBatches.MAXIMUM_SIZE, "a");
+        List<Boolean> free = ownRequests.stream().map(request -> !isHeldByOther(request)).toList();
 
-        assertThat(joined(under.batches.acquire(mine)))
+        assertThat(joinAll(store.batches.acquire(ownRequests)))
                 .map(AcquireAnswer.Granted.class::isInstance)
                 .isEqualTo(free);
-        assertThat(joined(under.batches.renew(mine)))
+        assertThat(joinAll(store.batches.renew(ownRequests)))
                 .map(RenewAnswer.Renewed.class::isInstance)
                 .isEqualTo(free);
-        assertThat(joined(under.batches.release(
-                        mine.stream().map(StoreAtHand::releaseOf).toList())))
-                .hasSameSizeAs(mine);
+        assertThat(joinAll(store.batches.release(
+                        ownRequests.stream().map(LeaseStoreFixture::releaseOf).toList())))
+                .hasSameSizeAs(ownRequests);
 
-        assertThat(joined(under.batches.renew(others)))
+        assertThat(joinAll(store.batches.renew(otherRequests)))
                 .allSatisfy(answer -> assertThat(answer).isEqualTo(new RenewAnswer.Renewed(new Moment(0, 0), false)));
-        assertThat(joined(under.batches.acquire(requests(LeaseBatches.MAXIMUM_SIZE, "c"))))
+        assertThat(joinAll(store.batches.acquire(requests(LeaseBatches.MAXIMUM_SIZE, "c"))))
                 .map(AcquireAnswer.Granted.class::isInstance)
                 .isEqualTo(free);
     }
 
     @Test
-    void eachLeaseOfABatchIsRenewedForItsOwnLength() throws Exception {
+    void eachLeaseInABatchIsRenewedForItsOwnDuration() throws Exception {
         List<LeaseRequest> held = requests(3, "a");
-        joined(under.batches.acquire(held));
+        joinAll(store.batches.acquire(held));
 
-        joined(under.batches.renew(IntStream.range(0, 3)
+        joinAll(store.batches.renew(IntStream.range(0, 3)
                 .mapToObj(i -> new LeaseRequest(
                         held.get(i).resource(),
                         held.get(i).ticket(),
@@ -84,31 +84,31 @@ class BatchesTests {
                         held.get(i).sentAt()))
                 .toList()));
 
-        assertThat(joined(under.batches.acquire(requests(3, "b"))))
+        assertThat(joinAll(store.batches.acquire(requests(3, "b"))))
                 .map(busy -> ((AcquireAnswer.Busy) busy).remaining().toHours())
                 .containsExactly(2L, 3L, 4L);
     }
 
     @Test
-    void aBadRequestFailsAlone() throws Exception {
+    void badRequestDoesNotFailTheRestOfTheBatch() throws Exception {
         List<LeaseRequest> requests = requests(20, "a");
-        under.spoil(requests.get(7).resource());
+        store.breakLock(requests.get(7).resource());
 
-        List<CompletableFuture<AcquireAnswer>> answers = new ArrayList<>(under.batches.acquire(requests));
+        List<CompletableFuture<AcquireAnswer>> answers = new ArrayList<>(store.batches.acquire(requests));
 
         assertThatException().isThrownBy(answers.remove(7)::join);
-        assertThat(joined(answers)).hasOnlyElementsOfType(AcquireAnswer.Granted.class);
+        assertThat(joinAll(answers)).hasOnlyElementsOfType(AcquireAnswer.Granted.class);
     }
 
     @Test
     void batchesInOppositeOrderGrantEachLockOnce() throws Exception {
         for (int round = 0; round < 5; round++) {
-            List<LeaseRequest> up = requests(100, "a");
-            List<LeaseRequest> down = new ArrayList<>(requests(100, "b"));
-            Collections.reverse(down);
+            List<LeaseRequest> ascending = requests(100, "a");
+            List<LeaseRequest> descending = new ArrayList<>(requests(100, "b"));
+            Collections.reverse(descending);
 
-            List<Resource> granted = atOnce(Stream.of(up, down).<Callable<List<Resource>>>map(requests -> () -> {
-                List<AcquireAnswer> answers = joined(under.batches.acquire(requests));
+            List<Resource> granted = runConcurrently(Stream.of(ascending, descending).<Callable<List<Resource>>>map(requests -> () -> {
+                List<AcquireAnswer> answers = joinAll(store.batches.acquire(requests));
                 return IntStream.range(0, 100)
                         .filter(i -> answers.get(i) instanceof AcquireAnswer.Granted)
                         .mapToObj(i -> requests.get(i).resource())
@@ -116,18 +116,18 @@ class BatchesTests {
             }));
 
             assertThat(granted).hasSize(100).doesNotHaveDuplicates();
-            atOnce(Stream.of(up, down)
-                    .<Callable<List<ReleaseAnswer>>>map(requests -> () -> joined(under.batches.release(
-                            requests.stream().map(each -> releaseOf(each)).toList()))));
+            runConcurrently(Stream.of(ascending, descending)
+                    .<Callable<List<ReleaseAnswer>>>map(requests -> () -> joinAll(store.batches.release(
+                            requests.stream().map(item -> releaseOf(item)).toList()))));
         }
     }
 
-    private static <T> List<T> atOnce(Stream<Callable<List<T>>> calls) throws Exception {
+    private static <T> List<T> runConcurrently(Stream<Callable<List<T>>> calls) throws Exception {
         ExecutorService threads = Executors.newCachedThreadPool();
         try {
             List<T> all = new ArrayList<>();
-            for (Future<List<T>> each : threads.invokeAll(calls.toList())) {
-                all.addAll(each.get());
+            for (Future<List<T>> item : threads.invokeAll(calls.toList())) {
+                all.addAll(item.get());
             }
             return all;
         } finally {
@@ -135,7 +135,7 @@ class BatchesTests {
         }
     }
 
-    private static boolean isOfOther(LeaseRequest request) {
+    private static boolean isHeldByOther(LeaseRequest request) {
         return request.resource().key().endsWith("7");
     }
 
@@ -145,7 +145,7 @@ class BatchesTests {
                 .toList();
     }
 
-    private static <A> List<A> joined(List<CompletableFuture<A>> answers) {
+    private static <A> List<A> joinAll(List<CompletableFuture<A>> answers) {
         return answers.stream().map(CompletableFuture::join).toList();
     }
 }

@@ -31,10 +31,10 @@ class BlockedRowTests {
     }
 
     @Test
-    void onlyThatLockFailsUntilTheRowIsFree() throws Exception {
+    void onlyTheBlockedLockFailsUntilItsRowIsReleased() throws Exception {
         LockTable table = StoppedClock.newTable(database.dataSource());
         List<LeaseRequest> held = IntStream.range(0, 10)
-                .mapToObj(seat -> StoreAtHand.request(Resource.of("seat", "" + seat), "a"))
+                .mapToObj(seat -> LeaseStoreFixture.request(Resource.of("seat", "" + seat), "a"))
                 .toList();
         try (DedicatedConnections connections = new DedicatedConnections(database.dataSource(), table);
                 Connection operator = database.dataSource().getConnection()) {
@@ -49,7 +49,7 @@ class BlockedRowTests {
             assertOnlyTheFourthFails(batches.renew(held));
             assertOnlyTheFourthFails(batches.acquire(held));
             assertOnlyTheFourthFails(
-                    batches.release(held.stream().map(StoreAtHand::releaseOf).toList()));
+                    batches.release(held.stream().map(LeaseStoreFixture::releaseOf).toList()));
 
             operator.rollback();
             assertThat(batches.renew(held))

@@ -77,35 +77,35 @@ class CallersTransactionTests {
     static final StateDefinition<String, String> ORDER = StateDefinition.<String, String>named("order")
             .initial("new")
             .ends("paid")
-            .transition("new", "paid", way -> way.on("pay"))
+            .transition("new", "paid", transition -> transition.on("pay"))
             .build();
 
-    private final HikariDataSource data;
-    private final HikariDataSource other;
-    private final JdbcTemplate outside;
+    private final HikariDataSource dataSource;
+    private final HikariDataSource otherDataSource;
+    private final JdbcTemplate externalJdbc;
     private final LockTable locks;
     private final JdbcLeaseStore leases;
     private final JdbcFencingGuard guard;
     private final StateManagers managers =
             StateManagers.builder().transactions(new SpringTransactions()).build();
     private final SharedStates states;
-    private final Set<String> news = ConcurrentHashMap.newKeySet();
+    private final Set<String> notifiedKeys = ConcurrentHashMap.newKeySet();
     private final Set<String> charged = ConcurrentHashMap.newKeySet();
     private final AtomicOperationExecutor operations = new OperationExecutorBuilder()
             .surroundings(new SpringTransactions())
             .build();
 
     CallersTransactionTests(RealDatabase database, boolean autoCommit) {
-        data = pool(database.unpooled(), autoCommit);
-        JdbcDataSource elsewhere = new JdbcDataSource();
-        elsewhere.setURL("jdbc:h2:mem:elsewhere;DB_CLOSE_DELAY=-1");
-        other = pool(elsewhere, autoCommit);
-        outside = new JdbcTemplate(database.dataSource());
+        dataSource = pool(database.unpooled(), autoCommit);
+        JdbcDataSource otherDatabase = new JdbcDataSource();
+        otherDatabase.setURL("jdbc:h2:mem:elsewhere;DB_CLOSE_DELAY=-1");
+        otherDataSource = pool(otherDatabase, autoCommit);
+        externalJdbc = new JdbcTemplate(database.dataSource());
         RealDatabase.run(database.dataSource(), StateTable.SCRIPT, sql -> sql);
         locks = StoppedClock.newTable(database.dataSource());
-        leases = new JdbcLeaseStore(data, locks, Duration.ofSeconds(30), null);
-        guard = new JdbcFencingGuard(data);
-        states = new SharedStates(managers, new JdbcStateStore(data));
+        leases = new JdbcLeaseStore(dataSource, locks, Duration.ofSeconds(30), null);
+        guard = new JdbcFencingGuard(dataSource);
+        states = new SharedStates(managers, new JdbcStateStore(dataSource));
     }
 
     private static HikariDataSource pool(DataSource database, boolean autoCommit) {
@@ -120,16 +120,16 @@ class CallersTransactionTests {
     void close() {
         operations.close();
         managers.close();
-        data.close();
-        other.close();
+        dataSource.close();
+        otherDataSource.close();
     }
 
     @Test
-    void whatIsToldIsTrueWhereverItIsAskedFor() {
+    void reportedOutcomeMatchesTheDatabaseInEveryContext() {
         List<String> lines = EXPECTED.lines().toList();
-        StringBuilder found = new StringBuilder(lines.get(0)).append('\n');
+        StringBuilder actual = new StringBuilder(lines.get(0)).append('\n');
         Iterator<String> rows = lines.listIterator(1);
-        for (Place place : Place.values()) {
+        for (TransactionScenario place : TransactionScenario.values()) {
             String expected = rows.next();
             String name = place.name().toLowerCase(Locale.ROOT).replace('_', ' ');
             StringBuilder line = new StringBuilder(String.format("%-36s", name));
@@ -139,16 +139,16 @@ class CallersTransactionTests {
                         && Set.of("kept", "refused").contains(outcome);
                 line.append(String.format("%-9s", isEither ? "either" : outcome));
             }
-            found.append(line.toString().stripTrailing()).append('\n');
+            actual.append(line.toString().stripTrailing()).append('\n');
         }
-        assertThat(found.toString()).isEqualTo(EXPECTED);
+        assertThat(actual.toString()).isEqualTo(EXPECTED);
     }
 
     @Test
-    void anOperationHasItsKeyUntilTheTransactionHasEnded() {
-        List<Place> checked = new ArrayList<>();
-        List<Place> notHeld = new ArrayList<>();
-        for (Place place : Place.values()) {
+    void operationHoldsItsKeyUntilTheTransactionEnds() {
+        List<TransactionScenario> checked = new ArrayList<>();
+        List<TransactionScenario> notHeld = new ArrayList<>();
+        for (TransactionScenario place : TransactionScenario.values()) {
             Operation<Boolean> operation = Operation.of("pay", context -> true).withKey(place.name());
             try {
                 place.call(
@@ -159,15 +159,15 @@ class CallersTransactionTests {
                             }
                             checked.add(place);
                         },
-                        data,
-                        other);
-            } catch (TransactionException endOfTransaction) {
+                        dataSource,
+                        otherDataSource);
+            } catch (TransactionException completionFailure) {
                 // Expected, for example on PostgreSQL after a failed statement
             }
         }
         // Spring only logs exceptions thrown after a transaction completes, so verify that every check ran
-        assertThat(checked).containsExactly(Place.values());
-        assertThat(notHeld).containsExactly(Place.WITHOUT_A_TRANSACTION, Place.AFTER_ITS_COMPLETION);
+        assertThat(checked).containsExactly(TransactionScenario.values());
+        assertThat(notHeld).containsExactly(TransactionScenario.WITHOUT_A_TRANSACTION, TransactionScenario.AFTER_ITS_COMPLETION);
     }
 
     private void execute(Operation<Boolean> operation) {
@@ -179,19 +179,19 @@ class CallersTransactionTests {
     }
 
     @Test
-    void aListenerHasATransactionOfItsOwn() {
+    void listenerRunsInItsOwnTransaction() {
         String key = UUID.randomUUID().toString();
-        JdbcTemplate jdbc = new JdbcTemplate(data);
-        Place.transaction(data).executeWithoutResult(status -> {
+        JdbcTemplate jdbc = new JdbcTemplate(dataSource);
+        TransactionScenario.transaction(dataSource).executeWithoutResult(status -> {
             AtomicStateManager<String, String> order = states.of(ORDER, key);
-            Object unused = order.watch((before, now) -> Place.transaction(data)
-                    .executeWithoutResult(own -> jdbc.update("insert into sale (seat, token) values (?, 1)", key)));
+            Object unused = order.watch((before, now) -> TransactionScenario.transaction(dataSource)
+                    .executeWithoutResult(innerStatus -> jdbc.update("insert into sale (seat, token) values (?, 1)", key)));
             pay(order);
         });
-        assertThat(isThere("sale where seat = ?", key)).isTrue();
+        assertThat(rowExists("sale where seat = ?", key)).isTrue();
     }
 
-    private String outcome(Place place, Call call) {
+    private String outcome(TransactionScenario place, Call call) {
         String key = UUID.randomUUID().toString();
         AtomicBoolean isRefused = new AtomicBoolean();
         try {
@@ -205,9 +205,9 @@ class CallersTransactionTests {
                             throw new IllegalStateException(refusal);
                         }
                     },
-                    data,
-                    other);
-        } catch (Exception endOfTransaction) {
+                    dataSource,
+                    otherDataSource);
+        } catch (Exception completionFailure) {
             // PostgreSQL refuses to commit after a failed statement. Writes made on a separate connection still persist
             isRefused.compareAndSet(false, !call.isKept(this, key));
         }
@@ -227,32 +227,32 @@ class CallersTransactionTests {
 
             @Override
             boolean isKept(CallersTransactionTests test, String key) {
-                return test.isThere("coordination_fence where lock_key = ?", key);
+                return test.rowExists("coordination_fence where lock_key = ?", key);
             }
         },
         INBOX {
             @Override
             void run(CallersTransactionTests test, String key) throws Exception {
-                new JdbcInbox(test.data, new JdbcTransactionManager(test.data), key)
+                new JdbcInbox(test.dataSource, new JdbcTransactionManager(test.dataSource), key)
                         .handleOnce("board", new MessageId(new ProcessId("box-b", 17), 1), () -> {});
             }
 
             @Override
             boolean isKept(CallersTransactionTests test, String key) {
-                return test.isThere("coordination_inbox where receiver = ?", key);
+                return test.rowExists("coordination_inbox where receiver = ?", key);
             }
         },
         STATE {
             @Override
             void run(CallersTransactionTests test, String key) throws Exception {
                 AtomicStateManager<String, String> order = test.states.of(ORDER, key);
-                Object unused = order.watch((before, now) -> test.news.add(key));
+                Object unused = order.watch((before, now) -> test.notifiedKeys.add(key));
                 pay(order);
             }
 
             @Override
             boolean isKept(CallersTransactionTests test, String key) {
-                return test.isThere("coordination_state where state = 'paid' and state_key = ?", key);
+                return test.rowExists("coordination_state where state = 'paid' and state_key = ?", key);
             }
         },
         /** The notification of a state change. */
@@ -264,7 +264,7 @@ class CallersTransactionTests {
 
             @Override
             boolean isKept(CallersTransactionTests test, String key) {
-                return test.news.contains(key);
+                return test.notifiedKeys.contains(key);
             }
         },
         TAKE {
@@ -275,7 +275,7 @@ class CallersTransactionTests {
 
             @Override
             boolean isKept(CallersTransactionTests test, String key) {
-                return test.isThere(test.locks.name() + " where owner <> '' and lock_key = ?", key);
+                return test.rowExists(test.locks.name() + " where owner <> '' and lock_key = ?", key);
             }
         },
         RENEW {
@@ -291,7 +291,7 @@ class CallersTransactionTests {
 
             @Override
             boolean isKept(CallersTransactionTests test, String key) {
-                return test.isThere(
+                return test.rowExists(
                         test.locks.name() + " where lease_until > token_base + 900000000 and lock_key = ?", key);
             }
         },
@@ -308,7 +308,7 @@ class CallersTransactionTests {
 
             @Override
             boolean isKept(CallersTransactionTests test, String key) {
-                return test.isThere(test.locks.name() + " where owner = '' and lock_key = ?", key);
+                return test.rowExists(test.locks.name() + " where owner = '' and lock_key = ?", key);
             }
         },
         /** Fencing off later writes by a holder that has lost its lease. */
@@ -328,7 +328,7 @@ class CallersTransactionTests {
             @Override
             void prepare(CallersTransactionTests test, String key) throws Exception {
                 TAKE.run(test, key);
-                test.outside.update(
+                test.externalJdbc.update(
                         "update " + test.locks.name() + " set lease_until = 0, token_base = 0 where lock_key = ?", key);
             }
 
@@ -339,7 +339,7 @@ class CallersTransactionTests {
 
             @Override
             boolean isKept(CallersTransactionTests test, String key) {
-                return !test.isThere(test.locks.name() + " where lock_key = ?", key);
+                return !test.rowExists(test.locks.name() + " where lock_key = ?", key);
             }
         },
         /** The external side effect of an operation that has a rollback. */
@@ -368,7 +368,7 @@ class CallersTransactionTests {
 
             @Override
             boolean isKept(CallersTransactionTests test, String key) {
-                return test.isThere("sale where seat = ?", key);
+                return test.rowExists("sale where seat = ?", key);
             }
         },
         /** The external side effect of a transition action that has a rollback. */
@@ -403,11 +403,11 @@ class CallersTransactionTests {
                 TransitionBuilder.Work<String, String> charge, TransitionBuilder.Work<String, String> refund) {
             return StateDefinition.<String, String>named("charged order")
                     .initial("new")
-                    .transition("new", "paid", way -> way.on("pay").then("charge", charge, refund))
+                    .transition("new", "paid", transition -> transition.on("pay").then("charge", charge, refund))
                     .transition(
                             "new",
                             "failed",
-                            way -> way.on("fail").then("charge", charge, refund).then("print", context -> {
+                            transition -> transition.on("fail").then("charge", charge, refund).then("print", context -> {
                                 throw new IllegalStateException("no paper");
                             }))
                     .build();
@@ -430,13 +430,13 @@ class CallersTransactionTests {
     }
 
     private void refund(String key) {
-        Place.transaction(data)
+        TransactionScenario.transaction(dataSource)
                 .executeWithoutResult(
-                        own -> new JdbcTemplate(data).update("insert into sale (seat, token) values (?, 1)", key));
+                        innerStatus -> new JdbcTemplate(dataSource).update("insert into sale (seat, token) values (?, 1)", key));
     }
 
-    private boolean isThere(String rows, String key) {
-        Integer count = outside.queryForObject("select count(*) from " + rows, Integer.class, key);
+    private boolean rowExists(String rows, String key) {
+        Integer count = externalJdbc.queryForObject("select count(*) from " + rows, Integer.class, key);
         return count != null && count > 0;
     }
 

@@ -34,7 +34,7 @@ import org.springframework.jdbc.support.JdbcTransactionManager;
  */
 class DatabaseSettingsTests {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final Resource seat = Resource.of("seat", UUID.randomUUID().toString());
 
@@ -68,20 +68,20 @@ class DatabaseSettingsTests {
         "MYSQL, allowMultiQueries=true",
         "MYSQL, compensateOnDuplicateKeyUpdateCounts=true"
     })
-    void ofServers(RealDatabase database, String setting) throws Exception {
-        everythingWorks(new DriverManagerDataSource(database.url() + "&" + setting));
+    void worksWithServerSetting(RealDatabase database, String setting) throws Exception {
+        assertEverythingWorks(new DriverManagerDataSource(database.url() + "&" + setting));
     }
 
     /** In these modes, MariaDB assigns all columns simultaneously or treats an empty string as null. */
     @ParameterizedTest
     @ValueSource(strings = {"SIMULTANEOUS_ASSIGNMENT", "ORACLE", "EMPTY_STRING_IS_NULL"})
-    void thatChangeWhatALockMeansAreRefused(String mode) throws Exception {
-        DataSource data =
+    void sqlModesThatBreakLockingAreRejected(String mode) throws Exception {
+        DataSource dataSource =
                 new DriverManagerDataSource(RealDatabase.MARIADB.url() + "&sessionVariables=sql_mode='" + mode + "'");
-        everythingButLocksWorks(data);
+        assertEverythingExceptLocksWorks(dataSource);
         LockTable table = StoppedClock.newTable(RealDatabase.MARIADB.dataSource());
 
-        assertThatThrownBy(() -> new JdbcLeaseStore(data, table, PATIENCE, null).check())
+        assertThatThrownBy(() -> new JdbcLeaseStore(dataSource, table, TIMEOUT, null).check())
                 .hasMessageContaining("sql_mode " + mode);
     }
 
@@ -102,23 +102,23 @@ class DatabaseSettingsTests {
                 "IGNORECASE=TRUE",
                 "TIME ZONE=Asia/Kolkata"
             })
-    void ofH2(String setting) throws Exception {
-        everythingWorks(
+    void worksWithH2Setting(String setting) throws Exception {
+        assertEverythingWorks(
                 new DriverManagerDataSource("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1;" + setting));
     }
 
     @Test
-    void ofH2ThatTakeAnEmptyTextForNull() throws Exception {
-        everythingButLocksWorks(new DriverManagerDataSource("jdbc:h2:mem:empty-texts;DB_CLOSE_DELAY=-1;MODE=Oracle"));
+    void h2OracleModeSupportsEverythingExceptLocks() throws Exception {
+        assertEverythingExceptLocksWorks(new DriverManagerDataSource("jdbc:h2:mem:empty-texts;DB_CLOSE_DELAY=-1;MODE=Oracle"));
     }
 
     @Test
     @Tag("servers")
-    void grantsWaitForTheDiskWhateverPostgresqlIsSetTo() {
-        DataSource data =
+    void postgresqlGrantsAlwaysCommitSynchronously() {
+        DataSource dataSource =
                 new DriverManagerDataSource(RealDatabase.POSTGRESQL.url() + "&options=-c%20synchronous_commit=off");
-        LockTable table = StoppedClock.newTable(data);
-        JdbcTemplate jdbc = new JdbcTemplate(data);
+        LockTable table = StoppedClock.newTable(dataSource);
+        JdbcTemplate jdbc = new JdbcTemplate(dataSource);
         jdbc.execute(
                 "create table flushes (setting text); create function note_flush() returns trigger language plpgsql as"
                         + " 'begin insert into flushes values (current_setting(''synchronous_commit'')); return null; end';"
@@ -126,38 +126,38 @@ class DatabaseSettingsTests {
                         + " for each row execute function note_flush()");
 
         assertThatNoException()
-                .isThrownBy(() -> new JdbcLeaseStore(data, table, PATIENCE, null).acquire(request("a", 1)));
+                .isThrownBy(() -> new JdbcLeaseStore(dataSource, table, TIMEOUT, null).acquire(request("a", 1)));
 
         assertThat(jdbc.queryForList("select setting from flushes", String.class))
                 .containsExactly("on");
-        assertThat(warning(data)).isNull();
+        assertThat(warning(dataSource)).isNull();
     }
 
     @ParameterizedTest
     @StoreSource({"MARIADB", "MYSQL"})
-    void commitsThatDoNotWaitForTheDiskAreReported(RealDatabase database) {
+    void commitsWithoutFlushProduceAWarning(RealDatabase database) {
         assertThat(warning(database.dataSource())).contains("innodb_flush_log_at_trx_commit is 0");
     }
 
-    private static String warning(DataSource data) {
-        return new JdbcLeaseStore(data, new LockTable(LockTable.DEFAULT_NAME), PATIENCE, null).warning();
+    private static String warning(DataSource dataSource) {
+        return new JdbcLeaseStore(dataSource, new LockTable(LockTable.DEFAULT_NAME), TIMEOUT, null).warning();
     }
 
-    private void everythingWorks(DataSource data) throws Exception {
-        everythingButLocksWorks(data);
-        locksAreHeldByOne(new JdbcLeaseStore(data, StoppedClock.newTable(data), PATIENCE, null));
+    private void assertEverythingWorks(DataSource dataSource) throws Exception {
+        assertEverythingExceptLocksWorks(dataSource);
+        assertLocksAreExclusive(new JdbcLeaseStore(dataSource, StoppedClock.newTable(dataSource), TIMEOUT, null));
     }
 
-    private void everythingButLocksWorks(DataSource data) throws Exception {
-        RealDatabase.run(data, FenceTable.SCRIPT, sql -> sql);
-        RealDatabase.run(data, InboxTable.SCRIPT, sql -> sql);
-        RealDatabase.run(data, StateTable.SCRIPT, sql -> sql);
-        oldTokensAreRefused(data);
-        messagesAreHandledOnce(data);
-        statesStay(data);
+    private void assertEverythingExceptLocksWorks(DataSource dataSource) throws Exception {
+        RealDatabase.run(dataSource, FenceTable.SCRIPT, sql -> sql);
+        RealDatabase.run(dataSource, InboxTable.SCRIPT, sql -> sql);
+        RealDatabase.run(dataSource, StateTable.SCRIPT, sql -> sql);
+        assertStaleTokensAreRejected(dataSource);
+        assertMessagesAreHandledOnce(dataSource);
+        assertStatesPersist(dataSource);
     }
 
-    private void locksAreHeldByOne(JdbcLeaseStore store) throws Exception {
+    private void assertLocksAreExclusive(JdbcLeaseStore store) throws Exception {
         store.check();
         AcquireAnswer first = store.acquire(request("a", 1));
         assertThat(first).isInstanceOf(AcquireAnswer.Granted.class);
@@ -180,27 +180,27 @@ class DatabaseSettingsTests {
                 seat, new Ticket(ticket, self), Duration.ofHours(1), new Holder(self, "test"), new Moment(0, 0));
     }
 
-    private void oldTokensAreRefused(DataSource data) {
-        JdbcFencingGuard guard = new JdbcFencingGuard(data);
+    private void assertStaleTokensAreRejected(DataSource dataSource) {
+        JdbcFencingGuard guard = new JdbcFencingGuard(dataSource);
         for (int token : new int[] {8, 9, 9}) {
-            Place.transaction(data).executeWithoutResult(status -> guard.check(seat, new FencingToken(token)));
+            TransactionScenario.transaction(dataSource).executeWithoutResult(status -> guard.check(seat, new FencingToken(token)));
         }
         assertThatThrownBy(() ->
-                        Place.transaction(data).executeWithoutResult(status -> guard.check(seat, new FencingToken(8))))
+                        TransactionScenario.transaction(dataSource).executeWithoutResult(status -> guard.check(seat, new FencingToken(8))))
                 .isInstanceOf(StaleTokenException.class);
     }
 
-    private void messagesAreHandledOnce(DataSource data) throws Exception {
-        JdbcInbox inbox = new JdbcInbox(data, new JdbcTransactionManager(data), "here-" + seat.key());
+    private void assertMessagesAreHandledOnce(DataSource dataSource) throws Exception {
+        JdbcInbox inbox = new JdbcInbox(dataSource, new JdbcTransactionManager(dataSource), "here-" + seat.key());
         MessageId message = new MessageId(new ProcessId("there", 1), 1);
         assertThat(inbox.handleOnce("board", message, () -> {})).isTrue();
         assertThat(inbox.handleOnce("board", message, () -> {})).isFalse();
     }
 
-    private void statesStay(DataSource data) throws Exception {
+    private void assertStatesPersist(DataSource dataSource) throws Exception {
         for (boolean isFirst : new boolean[] {true, false}) {
             try (StateManagers managers = StateManagers.create()) {
-                SharedStates states = new SharedStates(managers, new JdbcStateStore(data));
+                SharedStates states = new SharedStates(managers, new JdbcStateStore(dataSource));
                 assertThat(states.of(CallersTransactionTests.ORDER, seat.key())
                                 .fire("pay")
                                 .isDone())

@@ -56,7 +56,7 @@ import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 class DedicatedConnectionsTests {
 
     private static final LockTable TABLE = new LockTable("dedicated");
-    private static final String IN_SCHEMA = "set search_path to hidden";
+    private static final String SET_SEARCH_PATH = "set search_path to hidden";
     private static final JdbcTemplate ADMIN = new JdbcTemplate(RealDatabase.POSTGRESQL.dataSource());
     private static final String URL =
             ((PGSimpleDataSource) RealDatabase.POSTGRESQL.unpooled()).getURL().replaceFirst("\\?.*", "");
@@ -80,14 +80,14 @@ class DedicatedConnectionsTests {
 
     @AfterEach
     void close() throws Exception {
-        for (AutoCloseable each : opened) {
-            each.close();
+        for (AutoCloseable resource : opened) {
+            resource.close();
         }
     }
 
     static Stream<Named<Function<DedicatedConnectionsTests, DataSource>>> pools() {
         return Stream.of(
-                Named.of("HikariCP with init SQL", test -> test.hikari(pool -> pool.setConnectionInitSql(IN_SCHEMA))),
+                Named.of("HikariCP with init SQL", test -> test.hikari(pool -> pool.setConnectionInitSql(SET_SEARCH_PATH))),
                 Named.of(
                         "HikariCP with a schema, without auto-commit",
                         test -> test.hikari(pool -> {
@@ -120,9 +120,9 @@ class DedicatedConnectionsTests {
         DataSource application = pool.apply(this);
         JdbcLeaseStore store = store(application);
 
-        try (Connection only = application.getConnection()) {
-            only.createStatement().close();
-            takeRenewAndRelease(store);
+        try (Connection onlyConnection = application.getConnection()) {
+            onlyConnection.createStatement().close();
+            acquireRenewAndRelease(store);
         }
 
         assertThat(output).doesNotContain("cannot open dedicated connections");
@@ -130,29 +130,29 @@ class DedicatedConnectionsTests {
 
     @ParameterizedTest
     @ValueSource(strings = {"setter", "provider", "getter"})
-    void newCredentialsAreUsedWhenTheOldOnesAreRevoked(String way, CapturedOutput output) throws Exception {
+    void newCredentialsAreUsedAfterRotation(String mechanism, CapturedOutput output) throws Exception {
         AtomicReference<String> current = new AtomicReference<>(user);
-        HikariDataSource pool = configured(way.equals("getter") ? new RotatingPool(current) : new HikariDataSource());
+        HikariDataSource pool = configured(mechanism.equals("getter") ? new RotatingPool(current) : new HikariDataSource());
         pool.setSchema("hidden");
-        if (way.equals("provider")) {
+        if (mechanism.equals("provider")) {
             pool.setCredentialsProvider(() -> Credentials.of(current.get(), "secret"));
         }
         JdbcLeaseStore store = store(pool);
 
         ADMIN.execute("create role " + user + "_new login superuser");
         current.set(user + "_new");
-        if (way.equals("setter")) {
+        if (mechanism.equals("setter")) {
             pool.getHikariConfigMXBean().setUsername(current.get());
         }
         ADMIN.execute("alter role " + user + " nologin");
         ADMIN.queryForList("select pg_terminate_backend(pid, 60000) from pg_stat_activity where usename = ?", user);
 
-        Awaitility.await().ignoreExceptions().untilAsserted(() -> takeRenewAndRelease(store));
+        Awaitility.await().ignoreExceptions().untilAsserted(() -> acquireRenewAndRelease(store));
         assertThat(output).doesNotContain("cannot open dedicated connections");
     }
 
     @Test
-    void aWrapperThatChangesTheSchemaIsNotBypassed(CapturedOutput output) throws Exception {
+    void schemaChangingWrapperIsNotBypassed(CapturedOutput output) throws Exception {
         JdbcLeaseStore store = store(new DelegatingDataSource(hikari(pool -> {})) {
             @Override
             public Connection getConnection() throws SQLException {
@@ -162,25 +162,25 @@ class DedicatedConnectionsTests {
             }
         });
 
-        takeRenewAndRelease(store);
+        acquireRenewAndRelease(store);
 
         assertThat(output.getAll()).containsOnlyOnce("points to a different database or schema");
     }
 
     @Test
-    void thePoolIsUsedWhenTheDatabaseRefusesAFurtherLogin(CapturedOutput output) throws Exception {
+    void poolIsUsedWhenAnAdditionalLoginIsRefused(CapturedOutput output) throws Exception {
         DataSource pool = hikari();
         DedicatedConnections connections = new DedicatedConnections(pool, TABLE);
         connections.getConnection().close();
         ADMIN.execute("alter role " + user + " nologin");
 
-        takeRenewAndRelease(new JdbcLeaseStore(connections, TABLE, Duration.ofSeconds(30), null));
+        acquireRenewAndRelease(new JdbcLeaseStore(connections, TABLE, Duration.ofSeconds(30), null));
 
         assertThat(output.getAll()).containsOnlyOnce("the database refused an additional connection");
     }
 
     @Test
-    void oneOfThreeConnectionsStaysFreeForRenewalsAndIdleOnesAreClosed() throws Exception {
+    void oneOfThreeConnectionsIsReservedForRenewals() throws Exception {
         List<Connection> all = new CopyOnWriteArrayList<>();
         ConnectionPool pool = new ConnectionPool(
                 () -> {
@@ -216,9 +216,9 @@ class DedicatedConnectionsTests {
         return store;
     }
 
-    private static void takeRenewAndRelease(JdbcLeaseStore store) throws SQLException {
+    private static void acquireRenewAndRelease(JdbcLeaseStore store) throws SQLException {
         LeaseRequest request =
-                StoreAtHand.request(Resource.of("seat", UUID.randomUUID().toString()), "a");
+                LeaseStoreFixture.request(Resource.of("seat", UUID.randomUUID().toString()), "a");
         assertThat(store.acquire(request)).isInstanceOf(AcquireAnswer.Granted.class);
         assertThat(store.renew(request)).isInstanceOf(RenewAnswer.Renewed.class);
         store.release(request.resource(), request.ticket());
@@ -264,7 +264,7 @@ class DedicatedConnectionsTests {
         pool.setUrl(URL);
         pool.setDriverClassName("org.postgresql.Driver");
         pool.setUsername(user);
-        pool.setInitSQL(IN_SCHEMA);
+        pool.setInitSQL(SET_SEARCH_PATH);
         pool.setInitialSize(1);
         pool.setMaxActive(1);
         opened.add(pool::close);
@@ -275,7 +275,7 @@ class DedicatedConnectionsTests {
         BasicDataSource pool = new BasicDataSource();
         pool.setUrl(URL);
         pool.addConnectionProperty("user", user);
-        pool.setConnectionInitSqls(List.of(IN_SCHEMA));
+        pool.setConnectionInitSqls(List.of(SET_SEARCH_PATH));
         pool.setMaxTotal(1);
         opened.add(pool);
         return pool;
@@ -296,7 +296,7 @@ class DedicatedConnectionsTests {
         DruidDataSource pool = new DruidDataSource();
         pool.setUrl(URL);
         pool.setUsername(user);
-        pool.setConnectionInitSqls(List.of(IN_SCHEMA));
+        pool.setConnectionInitSqls(List.of(SET_SEARCH_PATH));
         pool.setMaxActive(1);
         opened.add(pool);
         return pool;

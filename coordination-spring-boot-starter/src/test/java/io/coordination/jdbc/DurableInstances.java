@@ -61,13 +61,13 @@ final class DurableInstances implements AfterEachCallback, AutoCloseable {
     private static final AtomicLong INCARNATION = new AtomicLong();
 
     final String application = UUID.randomUUID().toString();
-    final DataSource data;
+    final DataSource dataSource;
     final JdbcTemplate jdbc;
     final OutboxTable table = new OutboxTable("logged_outbox", application);
     final List<DeadLetter> deadLetters = new CopyOnWriteArrayList<>();
 
     String cluster = "production";
-    Duration patience = Duration.ofSeconds(30);
+    Duration timeout = Duration.ofSeconds(30);
     Duration retention = Duration.ofDays(7);
 
     private final PlatformTransactionManager transactions;
@@ -79,7 +79,7 @@ final class DurableInstances implements AfterEachCallback, AutoCloseable {
     record Instance(
             CrossInstanceSynchronizer messages,
             DurableListeners listeners,
-            KeptDeadLetters kept,
+            KeptDeadLetters keptDeadLetters,
             JdbcDurableStore tables)
             implements AutoCloseable {
 
@@ -104,10 +104,10 @@ final class DurableInstances implements AfterEachCallback, AutoCloseable {
         this(database, database.dataSource(), new JdbcTransactionManager(database.dataSource()));
     }
 
-    DurableInstances(RealDatabase database, DataSource data, PlatformTransactionManager transactions) {
-        this.data = data;
+    DurableInstances(RealDatabase database, DataSource dataSource, PlatformTransactionManager transactions) {
+        this.dataSource = dataSource;
         this.transactions = transactions;
-        jdbc = new JdbcTemplate(data);
+        jdbc = new JdbcTemplate(dataSource);
         if (PREPARED.add(database)) {
             Stream.of(OutboxTable.SCRIPT, JdbcDurableStore.SCRIPT)
                     .forEach(script -> RealDatabase.run(
@@ -120,7 +120,7 @@ final class DurableInstances implements AfterEachCallback, AutoCloseable {
 
     Instance start(String node, Subscriber<?>... subscribers) {
         ProcessId self = new ProcessId(node, INCARNATION.incrementAndGet());
-        JdbcOutbox outbox = new JdbcOutbox(data, table, cluster);
+        JdbcOutbox outbox = new JdbcOutbox(dataSource, table, cluster);
         JdbcDurableStore tables = new JdbcDurableStore(outbox, cluster, () -> transactions);
         PayloadCodec codec = new PlainPayloadCodec();
         DurableContext context = new DurableContext(
@@ -132,37 +132,37 @@ final class DurableInstances implements AfterEachCallback, AutoCloseable {
                 deadLetters::add,
                 Workers.onDemand("listeners"),
                 time,
-                quick(),
-                patience,
+                fastScheduler(),
+                timeout,
                 retention);
         DurableTopics topics = new DurableTopics(Set.of(TOPIC), outbox, context, null);
-        KeptDeadLetters kept = new KeptDeadLetters(10);
+        KeptDeadLetters keptDeadLetters = new KeptDeadLetters(10);
         CrossInstanceSynchronizer messages = topics.around(
                 new SynchronizerBuilder(self, codec)
                         .publishing(Map.of(TOPIC, Publishing.DURABLE), new SpringTransactions())
                         .outbox(topics.outbox(), locks)
-                        .keepDeadLetters(kept)
+                        .keepDeadLetters(keptDeadLetters)
                         .timeSource(time)
-                        .scheduler(quick())
+                        .scheduler(fastScheduler())
                         .build(),
-                kept);
+                keptDeadLetters);
         Stream.of(subscribers).forEach(messages::subscribe);
         messages.start();
-        instances.add(new Instance(messages, topics.listeners(), kept, tables));
+        instances.add(new Instance(messages, topics.listeners(), keptDeadLetters, tables));
         return instances.get(instances.size() - 1);
     }
 
     /** Returns a scheduler that shortens the one- and two-second intervals between database polls. */
-    private Scheduler quick() {
+    private Scheduler fastScheduler() {
         return new Scheduler() {
             @Override
             public Scheduled at(long nanos, Runnable task) {
                 long now = time.nanos();
-                boolean isLook = StackWalker.getInstance()
+                boolean isPoll = StackWalker.getInstance()
                         .walk(frames ->
                                 frames.anyMatch(frame -> frame.getMethodName().equals("heartbeat")));
                 return timer.at(
-                        isLook ? Math.min(nanos, now + Duration.ofMillis(40).toNanos()) : nanos, task);
+                        isPoll ? Math.min(nanos, now + Duration.ofMillis(40).toNanos()) : nanos, task);
             }
 
             @Override
@@ -170,12 +170,12 @@ final class DurableInstances implements AfterEachCallback, AutoCloseable {
         };
     }
 
-    static Subscriber<String> onEach(String name, MessageHandler<String> handler) {
+    static Subscriber<String> perInstanceSubscriber(String name, MessageHandler<String> handler) {
         return Subscriber.of(TOPIC, String.class, handler).withName(name);
     }
 
     /** Creates a subscriber whose message key is the text up to the first space. */
-    static Subscriber<String> once(String name, MessageHandler<String> handler) {
+    static Subscriber<String> oncePerApplicationSubscriber(String name, MessageHandler<String> handler) {
         OncePerApplication<String> keyed = new OncePerApplication<>() {
             @Override
             public String key(ReceivedMessage<String> message) {
@@ -187,7 +187,7 @@ final class DurableInstances implements AfterEachCallback, AutoCloseable {
                 handler.handle(message);
             }
         };
-        return onEach(name, keyed)
+        return perInstanceSubscriber(name, keyed)
                 .withOptions(OncePerApplication.DEFAULTS.withBackoff(Duration.ofMillis(10), Duration.ofMillis(50)));
     }
 
@@ -221,7 +221,7 @@ final class DurableInstances implements AfterEachCallback, AutoCloseable {
 
     /** Waits until the tables contain no more messages, deliveries or keys for the topic. */
     void awaitEmptyTables() {
-        DurableTables tables = new DurableTables(table, cluster, data, data);
+        DurableTables tables = new DurableTables(table, cluster, dataSource, dataSource);
         String cursors = " in (select id from " + tables.cursor + " where scope_id = '" + tables.scope + "')";
         Stream.of(
                         table.name() + " where application = '" + application + "'",

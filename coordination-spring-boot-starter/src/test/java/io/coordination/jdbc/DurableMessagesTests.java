@@ -120,21 +120,21 @@ class DurableMessagesTests {
     }
 
     @Test
-    void aMessageIsSentIfWhatItsTransactionHasWrittenStays() {
+    void messageIsSentOnlyIfItsWriteIsCommitted() {
         CrossInstanceSynchronizer messages = instance("box-a");
         List<String> expected = EXPECTED.lines().toList();
         List<String> found = new ArrayList<>();
-        for (Place place : Place.values()) {
+        for (TransactionScenario place : TransactionScenario.values()) {
             String name = place.name().toLowerCase(Locale.ROOT).replace('_', ' ');
             String outcome = outcome(messages, place);
             boolean isEither = expected.get(found.size()).endsWith("either") && !outcome.equals("never");
             found.add(String.format("%-36s%s", name, isEither ? "either" : outcome));
         }
         assertThat(found).isEqualTo(expected);
-        awaitNothingLeft();
+        awaitEmptyOutbox();
     }
 
-    private String outcome(CrossInstanceSynchronizer messages, Place place) {
+    private String outcome(CrossInstanceSynchronizer messages, TransactionScenario place) {
         AtomicReference<CompletableFuture<MessageId>> stage = new AtomicReference<>();
         try {
             place.call(() -> stage.set(publish(messages, place.name())), data, other());
@@ -143,7 +143,7 @@ class DurableMessagesTests {
             return "refused";
         } catch (DataAccessException aborted) {
             // As on PostgreSQL after a failed statement
-            assertThat(place).isEqualTo(Place.AFTER_A_FAILED_STATEMENT);
+            assertThat(place).isEqualTo(TransactionScenario.AFTER_A_FAILED_STATEMENT);
             return "refused";
         }
         try {
@@ -158,29 +158,29 @@ class DurableMessagesTests {
     }
 
     @Test
-    void afterAShutdownNothingIsLeftThatOthersWouldSendAgain() {
+    void shutdownLeavesNothingToResend() {
         CrossInstanceSynchronizer messages = instance("box-a");
-        List<String> words =
+        List<String> payloads =
                 IntStream.range(0, 100).mapToObj(number -> "word " + number).toList();
-        Place.transaction(data).executeWithoutResult(status -> words.forEach(word -> messages.tryPublish(TOPIC, word)));
+        TransactionScenario.transaction(data).executeWithoutResult(status -> payloads.forEach(payload -> messages.tryPublish(TOPIC, payload)));
 
         messages.finish().toCompletableFuture().join();
         messages.close();
 
-        assertThat(handled).isEqualTo(words);
+        assertThat(handled).isEqualTo(payloads);
         assertThat(outbox.owners()).isEmpty();
         assertThat(outbox.size()).isZero();
     }
 
     @Test
-    void ofTwoTransactionsTheOneThatWritesFirstMayCommitLast() {
+    void messagesAreOrderedByCommitNotByWrite() {
         CrossInstanceSynchronizer messages = instance("box-a");
-        TransactionTemplate inner = Place.transaction(data);
+        TransactionTemplate inner = TransactionScenario.transaction(data);
         inner.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
 
-        CompletableFuture<MessageId> last = Place.transaction(data).execute(status -> {
+        CompletableFuture<MessageId> last = TransactionScenario.transaction(data).execute(status -> {
             CompletableFuture<MessageId> outer = publish(messages, "written first");
-            inner.executeWithoutResult(own -> publish(messages, "committed first"));
+            inner.executeWithoutResult(innerStatus -> publish(messages, "committed first"));
             return outer;
         });
 
@@ -189,51 +189,51 @@ class DurableMessagesTests {
     }
 
     @Test
-    void anotherInstanceSendsWhatOneHasLeftAndNothingIsHandledTwice() {
+    void abandonedMessagesAreTakenOverWithoutDuplicates() {
         ProcessId dead = new ProcessId("box-b", 1);
-        ProcessId numbersOfDead = new ProcessId("box-b", 1L << 62 | 1);
-        List<String> words =
+        ProcessId deadSender = new ProcessId("box-b", 1L << 62 | 1);
+        List<String> payloads =
                 IntStream.range(0, 200).mapToObj(number -> "word " + number).toList();
-        List<Row> rows = words.stream()
-                .map(word -> outbox.add(dead, TOPIC, Body.of(word.getBytes(StandardCharsets.UTF_8))))
+        List<Row> rows = payloads.stream()
+                .map(payload -> outbox.add(dead, TOPIC, Body.of(payload.getBytes(StandardCharsets.UTF_8))))
                 .toList();
         List<MessageId> ids = IntStream.rangeClosed(1, 10)
-                .mapToObj(number -> new MessageId(numbersOfDead, number))
+                .mapToObj(number -> new MessageId(deadSender, number))
                 .toList();
         assertThat(outbox.claim(rows.subList(0, 10), dead, ids)).hasSize(10);
         handleOnce("box-a", ids.get(4));
 
-        instance("box-a", withShortPauses());
+        instance("box-a", fastScanScheduler());
 
         await().atMost(Duration.ofSeconds(60)).until(() -> handled.size() >= 195);
-        awaitNothingLeft();
-        assertThat(handled).containsExactlyElementsOf(words.subList(5, 200));
+        awaitEmptyOutbox();
+        assertThat(handled).containsExactlyElementsOf(payloads.subList(5, 200));
     }
 
     @Test
-    void anInstanceThatRunsSendsItsMessagesItself() {
+    void runningInstanceSendsItsOwnMessages() {
         mayHandle = new CountDownLatch(1);
         CrossInstanceSynchronizer first = instance("box-a");
-        List<String> words =
+        List<String> payloads =
                 IntStream.range(0, 100).mapToObj(number -> "word " + number).toList();
-        Place.transaction(data).executeWithoutResult(status -> words.forEach(word -> publish(first, word)));
+        TransactionScenario.transaction(data).executeWithoutResult(status -> payloads.forEach(payload -> publish(first, payload)));
 
-        Resource lockOfFirst = Resource.of("coordination-outbox", "box-a/1");
-        await().until(() -> locks.status(lockOfFirst).map(LockStatus::held).isPresent());
-        CrossInstanceSynchronizer second = instance("box-b", withShortPauses());
-        await("the second instance tries to take over").until(() -> busy.contains(lockOfFirst));
+        Resource firstLock = Resource.of("coordination-outbox", "box-a/1");
+        await().until(() -> locks.status(firstLock).map(LockStatus::held).isPresent());
+        CrossInstanceSynchronizer second = instance("box-b", fastScanScheduler());
+        await("the second instance tries to take over").until(() -> busy.contains(firstLock));
         mayHandle.countDown();
         publish(first, "end").join();
 
         assertThat(handled)
                 .containsExactlyElementsOf(
-                        Stream.concat(words.stream(), Stream.of("end")).toList());
-        awaitNothingLeft();
+                        Stream.concat(payloads.stream(), Stream.of("end")).toList());
+        awaitEmptyOutbox();
         assertThat(second.status().clock().get("box-b/1")).isZero();
     }
 
     @Test
-    void whatItsOwnerHasNumberedMeanwhileIsLeftToIt() {
+    void rowsNumberedByTheirOwnerCannotBeClaimed() {
         ProcessId owner = new ProcessId("box-a", 1);
         ProcessId other = new ProcessId("box-b", 1);
         List<Row> rows = List.of(outbox.add(owner, TOPIC, Body.of(new byte[0])));
@@ -251,15 +251,15 @@ class DurableMessagesTests {
     }
 
     @Test
-    void aClaimThatAnotherInstanceHasWonIsLostAlsoIfTheDriverReportsNoCounts() throws SQLException {
+    void lostClaimIsDetectedWithoutUpdateCounts() throws SQLException {
         String url;
         try (Connection connection = data.getConnection()) {
             url = connection.getMetaData().getURL();
         }
-        DataSource inBulk = url.startsWith("jdbc:mariadb")
+        DataSource bulkDataSource = url.startsWith("jdbc:mariadb")
                 ? new DriverManagerDataSource(url + (url.contains("?") ? "&" : "?") + "useBulkStmts=true", "root", "")
                 : data;
-        Outbox shared = new JdbcOutbox(inBulk, new OutboxTable(OutboxTable.DEFAULT_NAME, application));
+        Outbox shared = new JdbcOutbox(bulkDataSource, new OutboxTable(OutboxTable.DEFAULT_NAME, application));
         ProcessId slow = new ProcessId("slow", 1);
         ProcessId other = new ProcessId("other", 1);
         List<Row> rows =
@@ -273,34 +273,34 @@ class DurableMessagesTests {
     }
 
     @Test
-    void inboxesForgetSendersThatHaveEndedAndLeftNothing() {
-        ProcessId runs = new ProcessId("box-b", 1);
+    void inboxForgetsEndedSendersWithoutPendingMessages() {
+        ProcessId running = new ProcessId("box-b", 1);
         ProcessId ended = new ProcessId("box-b", 1L << 62 | 2);
-        ProcessId left = new ProcessId("box-b", 1L << 62 | 3);
-        List.of(runs, ended, left).forEach(sender -> handleOnce("box-a", new MessageId(sender, 1)));
-        List<Row> rows = List.of(outbox.add(runs, TOPIC, Body.of(new byte[0])));
-        assertThat(outbox.claim(rows, new ProcessId("box-c", 1), List.of(new MessageId(left, 2))))
+        ProcessId withPendingRows = new ProcessId("box-b", 1L << 62 | 3);
+        List.of(running, ended, withPendingRows).forEach(sender -> handleOnce("box-a", new MessageId(sender, 1)));
+        List<Row> rows = List.of(outbox.add(running, TOPIC, Body.of(new byte[0])));
+        assertThat(outbox.claim(rows, new ProcessId("box-c", 1), List.of(new MessageId(withPendingRows, 2))))
                 .hasSize(1);
 
         instance("box-a");
 
         await().until(() -> !inbox("box-a").senders().contains(ended));
-        assertThat(inbox("box-a").senders()).containsExactlyInAnyOrder(runs, left);
+        assertThat(inbox("box-a").senders()).containsExactlyInAnyOrder(running, withPendingRows);
     }
 
-    private void awaitNothingLeft() {
+    private void awaitEmptyOutbox() {
         await().atMost(Duration.ofSeconds(60))
                 .until(() -> jdbc.queryForList(
                                 "select id from coordination_outbox where application = ?", String.class, application)
                         .isEmpty());
     }
 
-    private static CompletableFuture<MessageId> publish(CrossInstanceSynchronizer messages, String word) {
-        return messages.publish(TOPIC, word, UNTIL_HANDLED).toCompletableFuture();
+    private static CompletableFuture<MessageId> publish(CrossInstanceSynchronizer messages, String payload) {
+        return messages.publish(TOPIC, payload, UNTIL_HANDLED).toCompletableFuture();
     }
 
     /** Shortens the two-second interval between outbox scans. Timeouts are longer, and are not affected. */
-    private Scheduler withShortPauses() {
+    private Scheduler fastScanScheduler() {
         return new Scheduler() {
             @Override
             public Scheduled at(long nanos, Runnable task) {
@@ -320,13 +320,13 @@ class DurableMessagesTests {
     }
 
     private CrossInstanceSynchronizer instance(String node, Scheduler scheduler) {
-        CrossInstanceSynchronizer messages = instanceThatIsNotStarted(node, scheduler);
+        CrossInstanceSynchronizer messages = unstartedInstance(node, scheduler);
         subscribe(messages, node);
         messages.start();
         return messages;
     }
 
-    private CrossInstanceSynchronizer instanceThatIsNotStarted(String node, Scheduler scheduler) {
+    private CrossInstanceSynchronizer unstartedInstance(String node, Scheduler scheduler) {
         CrossInstanceSynchronizer messages = new SynchronizerBuilder(new ProcessId(node, 1), new PlainPayloadCodec())
                 .publishing(Map.of(TOPIC, Publishing.DURABLE), new SpringTransactions())
                 .outbox(outbox, locks)

@@ -2,8 +2,8 @@ package io.coordination.jdbc;
 
 import static io.coordination.jdbc.DurableInstances.TOPIC;
 import static io.coordination.jdbc.DurableInstances.eventually;
-import static io.coordination.jdbc.DurableInstances.onEach;
-import static io.coordination.jdbc.DurableInstances.once;
+import static io.coordination.jdbc.DurableInstances.perInstanceSubscriber;
+import static io.coordination.jdbc.DurableInstances.oncePerApplicationSubscriber;
 import static io.coordination.jdbc.DurableInstances.orders;
 import static io.coordination.jdbc.DurableInstances.withAttempts;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -53,14 +53,14 @@ class DurableTopicsTests {
     }
 
     private Subscriber<String> mails() {
-        return onEach("mails", message -> mailed.add(message.payload()));
+        return perInstanceSubscriber("mails", message -> mailed.add(message.payload()));
     }
 
     @Test
-    void eachRunningInstanceGetsEachMessageInOrderUnderTheIdOfItsPublisher() {
-        List<ReceivedMessage<String>> elsewhere = new CopyOnWriteArrayList<>();
+    void everyInstanceReceivesAllMessagesInOrder() {
+        List<ReceivedMessage<String>> receivedByOther = new CopyOnWriteArrayList<>();
         Instance instance = shop.start("a", mails());
-        shop.start("b", onEach("mails", elsewhere::add));
+        shop.start("b", perInstanceSubscriber("mails", receivedByOther::add));
         List<String> orders = orders(200, 1);
 
         shop.sell(instance, orders.subList(0, 199));
@@ -70,10 +70,10 @@ class DurableTopicsTests {
                 .join();
 
         assertThat(mailed).isEqualTo(orders);
-        assertThat(elsewhere).extracting(ReceivedMessage::payload).isEqualTo(orders);
-        assertThat(elsewhere.get(199).id()).isEqualTo(last);
+        assertThat(receivedByOther).extracting(ReceivedMessage::payload).isEqualTo(orders);
+        assertThat(receivedByOther.get(199).id()).isEqualTo(last);
         assertThat(last.sender()).isEqualTo(instance.messages().status().process());
-        assertThat(elsewhere.get(0).order(elsewhere.get(199))).isEqualTo(ClockOrder.BEFORE);
+        assertThat(receivedByOther.get(0).order(receivedByOther.get(199))).isEqualTo(ClockOrder.BEFORE);
         assertThat(instance.messages().status().subscribers())
                 .extracting(SubscriberProgress::name)
                 .containsExactly("mails");
@@ -81,9 +81,9 @@ class DurableTopicsTests {
     }
 
     @Test
-    void aBacklogWaitsForAListenerThatNoInstanceRunsUntilItIsRetired() {
-        Instance worker = shop.start("worker", mails(), once("shipping", message -> {}));
-        Instance web = shop.start("web", onEach("prices", message -> {}));
+    void backlogIsRetainedUntilListenerIsRetired() {
+        Instance worker = shop.start("worker", mails(), oncePerApplicationSubscriber("shipping", message -> {}));
+        Instance web = shop.start("web", perInstanceSubscriber("prices", message -> {}));
         assertThatIllegalStateException()
                 .isThrownBy(() -> web.listeners().retire(TOPIC, "mails"))
                 .withMessageContaining("[worker]");
@@ -103,14 +103,14 @@ class DurableTopicsTests {
     }
 
     @Test
-    void messagesWithoutAListenerAreKeptForTheRetentionAndGoToTheFirstListeners() {
+    void messagesWithoutListenerAreKeptForTheRetention() {
         Instance job = shop.start("job");
         job.publish("too old");
         eventually(() -> assertThat(job.backlogs()).isEqualTo(Map.of("", 1L)));
         shop.retention = Duration.ZERO;
-        try (Instance impatient = shop.start("impatient")) {
+        try (Instance withoutRetention = shop.start("impatient")) {
             shop.awaitEmptyTables();
-            assertThat(impatient.backlogs()).isEqualTo(Map.of("", 0L));
+            assertThat(withoutRetention.backlogs()).isEqualTo(Map.of("", 0L));
         }
         job.publish("kept");
 
@@ -121,11 +121,11 @@ class DurableTopicsTests {
     }
 
     @Test
-    void aNodeWithAnInboxGetsWhatOthersHaveHandledWhileItRestartedAndNothingTwice() {
+    void restartedInstanceWithInboxCatchesUpWithoutDuplicates() {
         Subscriber<String> counting = mails().withOptions(SubscriberOptions.defaults()
                 .withInbox(
-                        new JdbcInbox(shop.data, new JdbcTransactionManager(shop.data), "a of " + shop.application)));
-        Instance other = shop.start("b", onEach("mails", message -> {}));
+                        new JdbcInbox(shop.dataSource, new JdbcTransactionManager(shop.dataSource), "a of " + shop.application)));
+        Instance other = shop.start("b", perInstanceSubscriber("mails", message -> {}));
         Instance before = shop.start("a", counting);
         other.publish("first");
         eventually(() -> assertThat(mailed).hasSize(1));
@@ -140,18 +140,18 @@ class DurableTopicsTests {
     }
 
     @Test
-    void aDeadLetterIsGivenAgainByALaterInstanceAndOnlyThere() {
-        Instance failing = shop.start("old", withAttempts(1, onEach("mails", message -> {
+    void deadLetterIsRedeliveredOnlyOnTheRequestingInstance() {
+        Instance failing = shop.start("old", withAttempts(1, perInstanceSubscriber("mails", message -> {
             throw new IOException("The mail server does not answer.");
         })));
-        List<String> elsewhere = new CopyOnWriteArrayList<>();
-        shop.start("other", onEach("mails", message -> elsewhere.add(message.payload())));
+        List<String> receivedByOther = new CopyOnWriteArrayList<>();
+        shop.start("other", perInstanceSubscriber("mails", message -> receivedByOther.add(message.payload())));
         failing.publish("order");
         shop.awaitEmptyTables();
-        assertThat(failing.kept().letters()).isEqualTo(shop.deadLetters).hasSize(1);
+        assertThat(failing.keptDeadLetters().letters()).isEqualTo(shop.deadLetters).hasSize(1);
         failing.close();
 
-        KeptDeadLetters kept = shop.start("new", mails()).kept();
+        KeptDeadLetters kept = shop.start("new", mails()).keptDeadLetters();
         assertThat(kept.letters())
                 .singleElement()
                 .satisfies(letter -> assertThat(letter.cause()).hasMessageContaining("The mail server"));
@@ -159,48 +159,48 @@ class DurableTopicsTests {
 
         shop.awaitEmptyTables();
         assertThat(mailed).containsExactly("order");
-        assertThat(elsewhere).containsExactly("order");
+        assertThat(receivedByOther).containsExactly("order");
         assertThat(kept.letters()).isEmpty();
     }
 
     @Test
-    void anotherClusterNeitherSeesNorTakesOverTheMessages() {
-        Outbox production = new JdbcOutbox(shop.data, shop.table, "production");
+    void clustersAreIsolatedFromEachOther() {
+        Outbox production = new JdbcOutbox(shop.dataSource, shop.table, "production");
         production.add(new ProcessId("ended", 1), TOPIC, text("left in the outbox"));
         Instance publisher = shop.start("web");
         publisher.publish("in the log");
         shop.cluster = "staging";
-        List<String> ofStaging = new CopyOnWriteArrayList<>();
+        List<String> stagingMessages = new CopyOnWriteArrayList<>();
 
-        Instance staging = shop.start("web", onEach("mails", message -> ofStaging.add(message.payload())));
+        Instance staging = shop.start("web", perInstanceSubscriber("mails", message -> stagingMessages.add(message.payload())));
         staging.publish("of staging");
-        eventually(() -> assertThat(ofStaging).isNotEmpty());
+        eventually(() -> assertThat(stagingMessages).isNotEmpty());
         shop.cluster = "production";
         shop.start("worker", mails());
 
         eventually(() -> assertThat(mailed).containsExactlyInAnyOrder("left in the outbox", "in the log"));
-        assertThat(ofStaging).containsExactly("of staging");
-        assertThat(new JdbcOutbox(shop.data, shop.table, "staging").owners())
+        assertThat(stagingMessages).containsExactly("of staging");
+        assertThat(new JdbcOutbox(shop.dataSource, shop.table, "staging").owners())
                 .doesNotContainKey(new ProcessId("ended", 1));
     }
 
     @Test
-    void rowsOfTheLastReleaseAreHandledOnceAndInOrder() {
-        Outbox released = new JdbcOutbox(shop.data, shop.table);
+    void rowsOfPreviousReleaseAreHandledOnceInOrder() {
+        Outbox legacyOutbox = new JdbcOutbox(shop.dataSource, shop.table);
         ProcessId owner = new ProcessId("ended", 1);
         ProcessId sender = new ProcessId("ended", 1L << 62 | 1);
         List<String> orders = orders(100, 1);
         List<Outbox.Row> rows = orders.stream()
-                .map(order -> released.add(owner, TOPIC, text(order)))
+                .map(order -> legacyOutbox.add(owner, TOPIC, text(order)))
                 .toList();
         List<MessageId> ids = IntStream.rangeClosed(1, 10)
                 .mapToObj(number -> new MessageId(sender, number))
                 .toList();
-        assertThat(released.claim(rows.subList(0, 10), owner, ids)).hasSize(10);
-        Instance first = shop.start("first", mails(), once("shipping", message -> shop.ship(message.payload())));
+        assertThat(legacyOutbox.claim(rows.subList(0, 10), owner, ids)).hasSize(10);
+        Instance first = shop.start("first", mails(), oncePerApplicationSubscriber("shipping", message -> shop.ship(message.payload())));
 
         // The broadcast of the message also arrives, before or after the takeover
-        for (int twice = 0; twice < 2; twice++) {
+        for (int attempt = 0; attempt < 2; attempt++) {
             first.tables().store().log().accept(TOPIC, owner, ids.get(0), text(orders.get(0)));
         }
 
@@ -210,25 +210,25 @@ class DurableTopicsTests {
     }
 
     @Test
-    void adoptedRowsThatStayInTheOutboxAreNotCopiedAgain() {
-        Outbox released = new JdbcOutbox(shop.data, shop.table);
+    void adoptedRowsAreNotCopiedTwice() {
+        Outbox legacyOutbox = new JdbcOutbox(shop.dataSource, shop.table);
         ProcessId owner = new ProcessId("ended", 1);
-        ProcessId taker = new ProcessId("old", 1);
+        ProcessId newOwner = new ProcessId("old", 1);
         MessageId id = new MessageId(new ProcessId("old", 1L << 62 | 1), 1);
-        released.add(owner, TOPIC, text("order"));
+        legacyOutbox.add(owner, TOPIC, text("order"));
         try (JdbcDurableStore tables =
-                new JdbcDurableStore(new JdbcOutbox(shop.data, shop.table, shop.cluster), shop.cluster, () -> null)) {
+                new JdbcDurableStore(new JdbcOutbox(shop.dataSource, shop.table, shop.cluster), shop.cluster, () -> null)) {
             TopicLog log = tables.store().log();
             log.adopt(owner, Set.of());
             log.adopt(owner, Set.of());
             // An instance of the previous release takes the row over, and broadcasts it
-            assertThat(released.claim(released.first(owner, 9), taker, List.of(id)))
+            assertThat(legacyOutbox.claim(legacyOutbox.first(owner, 9), newOwner, List.of(id)))
                     .hasSize(1);
-            log.accept(TOPIC, taker, id, text("order"));
+            log.accept(TOPIC, newOwner, id, text("order"));
 
             assertThat(log.sequence(TOPIC, 9)).isOne();
-            log.announce(taker);
-            assertThat(log.accept(TOPIC, taker, id, text("order"))).isFalse();
+            log.announce(newOwner);
+            assertThat(log.accept(TOPIC, newOwner, id, text("order"))).isFalse();
         }
     }
 

@@ -38,13 +38,13 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 @Tag("servers")
 class EncryptedWakeUpsTests {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Resource ACCOUNT = Resource.of("account", "ada-lovelace-4711");
 
     private final DataSource database = RealDatabase.POSTGRESQL.dataSource();
     private final LockTable table = StoppedClock.newTable(database);
     private final List<Instance> instances = new ArrayList<>();
-    private final Connection guest = connectWithoutRights();
+    private final Connection guest = connectWithoutPrivileges();
     private final JdbcTemplate asGuest = new JdbcTemplate(new SingleConnectionDataSource(guest, true));
     private final Instance holder = new Instance("holder");
     private final Instance first = new Instance("first");
@@ -61,67 +61,67 @@ class EncryptedWakeUpsTests {
     }
 
     @Test
-    void aHandOverWakesOneInstanceAndShowsNoName() throws Exception {
+    void handoverWakesOneInstanceWithoutRevealingNames() throws Exception {
         assertThatThrownBy(() -> asGuest.execute("select * from " + table.name()))
                 .rootCause()
                 .hasMessageContaining("permission denied");
-        LeaseRequest held = holder.take(ACCOUNT);
+        LeaseRequest held = holder.acquire(ACCOUNT);
         LeaseRequest next = first.waitFor(ACCOUNT);
         second.waitFor(ACCOUNT);
         assertWoken(holder);
 
         holder.release(held);
         assertWoken(first);
-        first.take(next);
+        first.acquire(next);
         first.release(next);
         assertWoken(second);
 
-        assertShowNothing(notifications(), 3);
+        assertRevealNothing(notifications(), 3);
     }
 
     @Test
-    void aMissedTurnWakesAllAndShowsNoName() throws Exception {
-        LeaseRequest held = holder.take(ACCOUNT);
+    void missedReservationWakesAllWithoutRevealingNames() throws Exception {
+        LeaseRequest held = holder.acquire(ACCOUNT);
         first.waitFor(ACCOUNT);
-        LeaseRequest living = second.waitFor(ACCOUNT);
+        LeaseRequest liveWaiter = second.waitFor(ACCOUNT);
         assertWoken(holder);
         holder.release(held);
         assertWoken(first);
 
-        Awaitility.await().atMost(PATIENCE).until(() -> second.store.acquire(living) instanceof AcquireAnswer.Granted);
+        Awaitility.await().atMost(TIMEOUT).until(() -> second.store.acquire(liveWaiter) instanceof AcquireAnswer.Granted);
 
         assertWoken(holder, first, second);
-        assertShowNothing(notifications(), 3);
+        assertRevealNothing(notifications(), 3);
     }
 
     @Test
-    void batchesOfPermitsShowNoName() throws Exception {
+    void permitBatchesRevealNoNames() throws Exception {
         List<Resource> permits = List.of(new Permit(ACCOUNT, 0, 2).resource(), new Permit(ACCOUNT, 1, 2).resource());
         List<LeaseRequest> held = permits.stream().map(holder::request).toList();
         holder.store.batches().acquire(held);
         first.store.batches().acquire(permits.stream().map(first::request).toList());
         assertThat(holder.wakeUps()).containsExactlyInAnyOrderElementsOf(permits);
 
-        holder.store.batches().release(held.stream().map(StoreAtHand::releaseOf).toList());
+        holder.store.batches().release(held.stream().map(LeaseStoreFixture::releaseOf).toList());
 
         assertThat(first.wakeUps()).containsExactlyInAnyOrderElementsOf(permits);
-        assertShowNothing(notifications(), 4);
+        assertRevealNothing(notifications(), 4);
     }
 
     @Test
-    void theLongestKeyFitsIntoANotification() throws Exception {
+    void longestKeyFitsIntoNotification() throws Exception {
         Resource longest = Resource.of("界", "界".repeat(Resource.LONGEST - 1));
-        holder.take(longest);
+        holder.acquire(longest);
         first.waitFor(longest);
 
         assertThat(holder.wakeUps()).containsExactly(longest);
     }
 
     @Test
-    void aGuessedKeyCausesNoNotification() throws Exception {
-        holder.take(ACCOUNT);
+    void guessedKeyCausesNoNotification() throws Exception {
+        holder.acquire(ACCOUNT);
         LeaseRequest next = first.waitFor(ACCOUNT);
-        assertShowNothing(notifications(), 1);
+        assertRevealNothing(notifications(), 1);
 
         String guess = SharedWakeUps.text(SharedWakeUps.EVERYBODY, ACCOUNT);
         asGuest.queryForList("select pg_notify(?, ?)", PostgresWakeUps.CHANNEL, guess);
@@ -132,10 +132,10 @@ class EncryptedWakeUpsTests {
     }
 
     @Test
-    void instancesAgreeOnANewKeyAfterTheTableIsEmptied() throws Exception {
-        holder.release(holder.take(ACCOUNT));
+    void instancesAgreeOnNewKeyAfterTableIsTruncated() throws Exception {
+        holder.release(holder.acquire(ACCOUNT));
         new JdbcTemplate(database).execute("truncate " + table.name());
-        LeaseRequest held = holder.take(ACCOUNT);
+        LeaseRequest held = holder.acquire(ACCOUNT);
         first.waitFor(ACCOUNT);
         assertThat(holder.wakeUps()).as("the holder still uses the deleted key").isEmpty();
 
@@ -145,12 +145,12 @@ class EncryptedWakeUpsTests {
     }
 
     @Test
-    void aSweepKeepsTheKey() throws Exception {
-        holder.release(holder.take(ACCOUNT));
+    void sweepKeepsEncryptionKey() throws Exception {
+        holder.release(holder.acquire(ACCOUNT));
 
         assertThat(holder.store.sweep(Duration.ofDays(-1))).isEqualTo(1);
 
-        holder.take(ACCOUNT);
+        holder.acquire(ACCOUNT);
         first.waitFor(ACCOUNT);
         assertWoken(holder);
     }
@@ -160,7 +160,7 @@ class EncryptedWakeUpsTests {
                 .containsExactly(expected);
     }
 
-    private static void assertShowNothing(List<String> notifications, int count) {
+    private static void assertRevealNothing(List<String> notifications, int count) {
         assertThat(notifications).hasSize(count).doesNotHaveDuplicates().allSatisfy(text -> {
             assertThat(text).hasSize(380);
             assertThat(text + new String(Base64.getDecoder().decode(text), StandardCharsets.ISO_8859_1))
@@ -184,7 +184,7 @@ class EncryptedWakeUpsTests {
         return texts;
     }
 
-    private Connection connectWithoutRights() throws SQLException {
+    private Connection connectWithoutPrivileges() throws SQLException {
         String role = "guest_of_" + table.name();
         new JdbcTemplate(database).execute("create role " + role + " login");
         try (Connection owner = database.getConnection()) {
@@ -196,30 +196,30 @@ class EncryptedWakeUpsTests {
         private final String node;
         private final PostgresWakeUps postgres;
         private final JdbcLeaseStore store;
-        private final List<Resource> heard = new CopyOnWriteArrayList<>();
+        private final List<Resource> received = new CopyOnWriteArrayList<>();
 
         Instance(String node) {
             this.node = node;
-            postgres = new PostgresWakeUps(database, new ProcessId(node, 1), PATIENCE);
-            store = new JdbcLeaseStore(database, table, PATIENCE, postgres.wakeUps());
-            Object unused = postgres.wakeUps().subscribe(heard::add);
+            postgres = new PostgresWakeUps(database, new ProcessId(node, 1), TIMEOUT);
+            store = new JdbcLeaseStore(database, table, TIMEOUT, postgres.wakeUps());
+            Object unused = postgres.wakeUps().subscribe(received::add);
             instances.add(this);
             // Notifications are lost until the instance is listening
-            Awaitility.await().atMost(PATIENCE).until(() -> {
+            Awaitility.await().atMost(TIMEOUT).until(() -> {
                 sendMarker();
-                return !heard.isEmpty();
+                return !received.isEmpty();
             });
         }
 
         LeaseRequest request(Resource resource) {
-            return StoreAtHand.request(resource, node);
+            return LeaseStoreFixture.request(resource, node);
         }
 
-        LeaseRequest take(Resource resource) throws SQLException {
-            return take(request(resource));
+        LeaseRequest acquire(Resource resource) throws SQLException {
+            return acquire(request(resource));
         }
 
-        LeaseRequest take(LeaseRequest request) throws SQLException {
+        LeaseRequest acquire(LeaseRequest request) throws SQLException {
             assertThat(store.acquire(request)).isInstanceOf(AcquireAnswer.Granted.class);
             return request;
         }
@@ -241,12 +241,12 @@ class EncryptedWakeUpsTests {
         List<Resource> wakeUps() {
             Resource end = sendMarker();
             Awaitility.await()
-                    .atMost(PATIENCE)
+                    .atMost(TIMEOUT)
                     .pollInterval(Duration.ofMillis(5))
-                    .until(() -> heard.contains(end));
+                    .until(() -> received.contains(end));
             List<Resource> wakeUps =
-                    heard.stream().filter(each -> !each.name().equals("marker")).toList();
-            heard.clear();
+                    received.stream().filter(each -> !each.name().equals("marker")).toList();
+            received.clear();
             return wakeUps;
         }
 

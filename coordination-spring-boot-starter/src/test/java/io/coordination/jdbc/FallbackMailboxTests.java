@@ -1,6 +1,6 @@
 package io.coordination.jdbc;
 
-import static io.coordination.jdbc.CopiesOnAStore.eventually;
+import static io.coordination.jdbc.StoreBackedInstances.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
@@ -36,20 +36,20 @@ import org.springframework.jdbc.datasource.DelegatingDataSource;
 @ExtendWith(OutputCaptureExtension.class)
 @Tag("servers")
 class FallbackMailboxTests {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final DataSource database = RealDatabase.POSTGRESQL.dataSource();
     private final MailboxTable table =
             new MailboxTable("mailbox_" + UUID.randomUUID().toString().replace("-", ""));
     private final List<PostgresWakeUps> running = new ArrayList<>();
 
-    private record Copy(Mailbox mailbox, List<String> received) {
-        Copy(Mailbox mailbox) {
+    private record Instance(Mailbox mailbox, List<String> received) {
+        Instance(Mailbox mailbox) {
             this(mailbox, new CopyOnWriteArrayList<>());
             mailbox.open(received::add);
         }
 
-        void send(Copy to, String text) {
+        void send(Instance to, String text) {
             mailbox.send(List.of(new Packet(to.mailbox.address(), text)));
         }
 
@@ -64,26 +64,26 @@ class FallbackMailboxTests {
         running.forEach(PostgresWakeUps::close);
     }
 
-    private DataSource hearing() {
+    private DataSource withNotifications() {
         return RealDatabase.POSTGRESQL.unpooled();
     }
 
-    private DataSource deaf() {
+    private DataSource withoutNotifications() {
         PGSimpleDataSource other = new PGSimpleDataSource();
-        other.setUrl(((PGSimpleDataSource) hearing()).getUrl());
+        other.setUrl(((PGSimpleDataSource) withNotifications()).getUrl());
         other.setUser("postgres");
         other.setDatabaseName("template1");
         return other;
     }
 
     private PostgresWakeUps listen(DataSource listening) {
-        PostgresWakeUps wakeUps = new PostgresWakeUps(database, listening, new ProcessId("copy", 1), PATIENCE);
+        PostgresWakeUps wakeUps = new PostgresWakeUps(database, listening, new ProcessId("copy", 1), TIMEOUT);
         running.add(wakeUps);
         return wakeUps;
     }
 
-    private Copy copy(PostgresWakeUps wakeUps) {
-        return new Copy(wakeUps.mailbox(table, this::createTable));
+    private Instance instance(PostgresWakeUps wakeUps) {
+        return new Instance(wakeUps.mailbox(table, this::createTable));
     }
 
     private void createTable() {
@@ -94,32 +94,32 @@ class FallbackMailboxTests {
         eventually(() -> assertThat(wakeUps.wakeUps().isReceiving()).isEqualTo(expected));
     }
 
-    private static void awaitListening(Copy copy) {
+    private static void awaitListening(Instance instance) {
         eventually(() -> {
-            copy.send(copy, "own");
-            assertThat(copy.received).contains("own");
+            instance.send(instance, "own");
+            assertThat(instance.received).contains("own");
         });
     }
 
     @Test
-    void copiesWithAndWithoutNotificationsGetAllPacketsOnceAndInOrder() {
-        PostgresWakeUps behindPooler = listen(deaf());
-        Copy direct = copy(listen(hearing()));
-        Copy pooled = copy(behindPooler);
-        Copy withoutDriver = new Copy(FallbackMailbox.withoutListening(database, table, PATIENCE, this::createTable));
+    void packetsArriveOnceInOrderWithOrWithoutNotifications() {
+        PostgresWakeUps behindPooler = listen(withoutNotifications());
+        Instance direct = instance(listen(withNotifications()));
+        Instance pooled = instance(behindPooler);
+        Instance withoutDriver = new Instance(FallbackMailbox.withoutListening(database, table, TIMEOUT, this::createTable));
         awaitListening(direct);
         awaitReceiving(behindPooler, false);
         pooled.polled();
         List<String> texts = IntStream.range(0, 20).mapToObj(i -> "packet " + i).toList();
 
-        for (List<Copy> pair : List.of(
+        for (List<Instance> pair : List.of(
                 List.of(pooled, direct),
                 List.of(direct, pooled),
                 List.of(pooled, withoutDriver),
                 List.of(withoutDriver, pooled),
                 List.of(withoutDriver, direct),
                 List.of(direct, withoutDriver))) {
-            Copy receiver = pair.get(1);
+            Instance receiver = pair.get(1);
             receiver.received.clear();
             texts.forEach(text -> pair.get(0).send(receiver, text));
             eventually(() -> assertThat(receiver.polled())
@@ -129,42 +129,42 @@ class FallbackMailboxTests {
     }
 
     @Test
-    void copiesWithNotificationsNeedNoTableAndReachOneThatKnowsNoOtherWay() {
-        Copy released = new Copy(listen(hearing()).mailbox());
-        Copy current = copy(listen(hearing()));
-        awaitListening(released);
+    void notificationsReachLegacyInstanceWithoutTable() {
+        Instance legacy = new Instance(listen(withNotifications()).mailbox());
+        Instance current = instance(listen(withNotifications()));
+        awaitListening(legacy);
         awaitListening(current);
 
-        current.send(released, "there");
-        released.send(current, "back");
+        current.send(legacy, "there");
+        legacy.send(current, "back");
 
         eventually(() -> assertThat(current.polled()).contains("back"));
-        eventually(() -> assertThat(released.received).contains("there"));
+        eventually(() -> assertThat(legacy.received).contains("there"));
         assertThat(new JdbcTemplate(database)
                         .queryForObject("select to_regclass(?) is null", Boolean.class, table.name()))
                 .isTrue();
     }
 
     @Test
-    void aMissingTableIsReportedOnceWithCauseAndRemedy(CapturedOutput output) {
-        Copy copy = new Copy(FallbackMailbox.withoutListening(database, table, PATIENCE, () -> {}));
+    void missingTableIsReportedOnceWithCauseAndRemedy(CapturedOutput output) {
+        Instance instance = new Instance(FallbackMailbox.withoutListening(database, table, TIMEOUT, () -> {}));
 
-        assertThatIllegalStateException().isThrownBy(() -> copy.send(copy, "lost"));
-        assertThatIllegalStateException().isThrownBy(copy::polled);
+        assertThatIllegalStateException().isThrownBy(() -> instance.send(instance, "lost"));
+        assertThatIllegalStateException().isThrownBy(instance::polled);
 
         assertThat(output)
                 .containsOnlyOnce("Messages reach only instances with a direct link")
                 .containsPattern(
                         "WARN.*PgBouncer.*" + table.name() + ".*R__coordination_tables.sql.*initialize-schema");
         createTable();
-        copy.send(copy, "later");
-        assertThat(copy.polled()).containsExactly("later");
+        instance.send(instance, "later");
+        assertThat(instance.polled()).containsExactly("later");
     }
 
     @Test
-    void aCopyUsesTheTableWhileNotificationsHaveStopped() throws SQLException {
+    void tableIsUsedWhileNotificationsAreDown() throws SQLException {
         List<Connection> opened = new CopyOnWriteArrayList<>();
-        DelegatingDataSource listening = new DelegatingDataSource(hearing()) {
+        DelegatingDataSource listening = new DelegatingDataSource(withNotifications()) {
             @Override
             public Connection getConnection() throws SQLException {
                 Connection connection = super.getConnection();
@@ -173,34 +173,34 @@ class FallbackMailboxTests {
             }
         };
         PostgresWakeUps wakeUps = listen(listening);
-        Copy copy = copy(wakeUps);
-        awaitListening(copy);
+        Instance instance = instance(wakeUps);
+        awaitListening(instance);
 
-        listening.setTargetDataSource(deaf());
+        listening.setTargetDataSource(withoutNotifications());
         try (Statement statement = opened.get(opened.size() - 1).createStatement()) {
             statement.execute("unlisten *");
         }
         eventually(() -> {
-            copy.send(copy, "in the table");
-            assertThat(copy.polled()).contains("in the table");
+            instance.send(instance, "in the table");
+            assertThat(instance.polled()).contains("in the table");
         });
 
-        listening.setTargetDataSource(hearing());
+        listening.setTargetDataSource(withNotifications());
         opened.get(opened.size() - 1).abort(Runnable::run);
         awaitReceiving(wakeUps, true);
-        copy.send(copy, "notified");
-        eventually(() -> assertThat(copy.received).contains("notified"));
+        instance.send(instance, "notified");
+        eventually(() -> assertThat(instance.received).contains("notified"));
     }
 
     @Test
-    void aHolderWithoutNotificationsAssumesThatOthersWait() throws SQLException {
-        PostgresWakeUps wakeUps = listen(deaf());
+    void holderWithoutNotificationsAssumesWaiters() throws SQLException {
+        PostgresWakeUps wakeUps = listen(withoutNotifications());
         JdbcLeaseStore store =
-                new JdbcLeaseStore(database, StoppedClock.newTable(database), PATIENCE, wakeUps.wakeUps());
+                new JdbcLeaseStore(database, StoppedClock.newTable(database), TIMEOUT, wakeUps.wakeUps());
         store.check();
         awaitReceiving(wakeUps, false);
 
-        assertThat(store.acquire(StoreAtHand.request(Resource.named("seat"), "copy")))
+        assertThat(store.acquire(LeaseStoreFixture.request(Resource.named("seat"), "copy")))
                 .isInstanceOfSatisfying(
                         AcquireAnswer.Granted.class,
                         granted -> assertThat(granted.othersMayWait()).isTrue());

@@ -17,7 +17,7 @@ class H2ClockTests {
         "Pacific/Apia,MySQL",
         "Europe/Berlin,MSSQLServer"
     })
-    void countsMicrosecondsSince1970InEveryZoneAndMode(String zone, String mode) {
+    void returnsEpochMicrosInEveryZoneAndMode(String zone, String mode) {
         JdbcTemplate jdbc =
                 new JdbcTemplate(new DriverManagerDataSource("jdbc:h2:mem:;MODE=" + mode + ";TIME ZONE=" + zone));
         String difference = "select " + Dialect.of(jdbc).now() + " - extract(epoch from current_timestamp) * 1000000";

@@ -26,26 +26,26 @@ class HandOverTests {
     private static final Resource SEAT = Resource.of("sé:at€\uD83C\uDFAB", "1:2");
     private static final String EVERYBODY = SharedWakeUps.text(SharedWakeUps.EVERYBODY, SEAT);
 
-    private final StoreAtHand under;
-    private final LeaseRequest holder = StoreAtHand.request(SEAT, "holder");
+    private final LeaseStoreFixture fixture;
+    private final LeaseRequest holder = LeaseStoreFixture.request(SEAT, "holder");
     private final List<LeaseRequest> waiters = IntStream.range(0, 10)
-            .mapToObj(number -> StoreAtHand.request(SEAT, "web-" + number))
+            .mapToObj(number -> LeaseStoreFixture.request(SEAT, "web-" + number))
             .toList();
 
-    HandOverTests(StoreAtHand.Kind kind) {
-        under = new StoreAtHand(kind);
+    HandOverTests(LeaseStoreFixture.Kind kind) {
+        fixture = new LeaseStoreFixture(kind);
     }
 
     @BeforeEach
     void queueUp() throws Exception {
-        take(holder);
-        askInVain(waiters);
-        assertThat(under.wakeUps()).as("the holder is notified of the first waiter").containsExactly(wakeUpOf(holder));
+        acquire(holder);
+        assertAllBusy(waiters);
+        assertThat(fixture.wakeUps()).as("the holder is notified of the first waiter").containsExactly(wakeUpOf(holder));
     }
 
     @AfterEach
     void close() throws Exception {
-        under.close();
+        fixture.close();
     }
 
     @Test
@@ -53,10 +53,10 @@ class HandOverTests {
         LeaseRequest last = serveInOrder(holder, waiters.subList(0, 9));
 
         release(last);
-        take(waiters.get(9));
+        acquire(waiters.get(9));
         release(waiters.get(9));
 
-        take(StoreAtHand.request(SEAT, "later"));
+        acquire(LeaseStoreFixture.request(SEAT, "later"));
     }
 
     @Test
@@ -69,40 +69,40 @@ class HandOverTests {
     }
 
     @Test
-    void aWokenWaiterThatGivesUpPassesItsTurnOn() throws Exception {
+    void wokenWaiterThatGivesUpWakesTheNext() throws Exception {
         release(holder);
-        assertThat(under.wakeUps()).containsExactly(wakeUpOf(waiters.get(0)));
+        assertThat(fixture.wakeUps()).containsExactly(wakeUpOf(waiters.get(0)));
 
         serveInOrder(waiters.get(0), waiters.subList(1, 4));
     }
 
     @Test
-    void halfOfTheWaitersDieAndDelayTheOthersOnce() throws Exception {
-        List<LeaseRequest> living = Stream.of(1, 3, 5, 7, 9).map(waiters::get).toList();
+    void deadWaitersDelayTheOthersOnlyOnce() throws Exception {
+        List<LeaseRequest> liveWaiters = Stream.of(1, 3, 5, 7, 9).map(waiters::get).toList();
         release(holder);
-        assertThat(under.wakeUps()).containsExactly(wakeUpOf(waiters.get(0)));
+        assertThat(fixture.wakeUps()).containsExactly(wakeUpOf(waiters.get(0)));
 
         // Retry, as the waiter's poll for free locks would cause it to
         Awaitility.await()
                 .pollInterval(Duration.ofMillis(50))
-                .until(() -> under.store.acquire(living.get(0)) instanceof AcquireAnswer.Granted);
-        assertThat(under.wakeUps()).containsExactly(EVERYBODY);
-        askInVain(living.subList(1, 5));
-        under.wakeUps();
+                .until(() -> fixture.store.acquire(liveWaiters.get(0)) instanceof AcquireAnswer.Granted);
+        assertThat(fixture.wakeUps()).containsExactly(EVERYBODY);
+        assertAllBusy(liveWaiters.subList(1, 5));
+        fixture.wakeUps();
 
-        serveInOrder(living.get(0), living.subList(1, 4));
+        serveInOrder(liveWaiters.get(0), liveWaiters.subList(1, 4));
     }
 
     @Test
-    void aWaiterOfAnEarlierReleaseIsWokenWithAllOthers() throws Exception {
-        under.waitAsAnEarlierRelease();
+    void waiterOfEarlierReleaseIsWokenByBroadcast() throws Exception {
+        fixture.simulateLegacyWaiter();
 
         release(holder);
 
-        assertThat(under.wakeUps()).containsExactly(EVERYBODY);
-        take(waiters.get(0));
-        askInVain(waiters.subList(1, 10));
-        under.wakeUps();
+        assertThat(fixture.wakeUps()).containsExactly(EVERYBODY);
+        acquire(waiters.get(0));
+        assertAllBusy(waiters.subList(1, 10));
+        fixture.wakeUps();
         serveInOrder(waiters.get(0), waiters.subList(1, 4));
     }
 
@@ -111,27 +111,27 @@ class HandOverTests {
         LeaseRequest current = first;
         for (LeaseRequest next : expected) {
             release(current);
-            assertThat(under.wakeUps()).containsExactly(wakeUpOf(next));
-            assertThat(take(next).othersMayWait()).isTrue();
+            assertThat(fixture.wakeUps()).containsExactly(wakeUpOf(next));
+            assertThat(acquire(next).othersMayWait()).isTrue();
             current = next;
         }
         return current;
     }
 
-    private void askInVain(List<LeaseRequest> requests) throws Exception {
+    private void assertAllBusy(List<LeaseRequest> requests) throws Exception {
         for (LeaseRequest request : requests) {
-            assertThat(under.store.acquire(request)).isInstanceOf(AcquireAnswer.Busy.class);
+            assertThat(fixture.store.acquire(request)).isInstanceOf(AcquireAnswer.Busy.class);
         }
     }
 
-    private AcquireAnswer.Granted take(LeaseRequest request) throws Exception {
-        AcquireAnswer answer = under.store.acquire(request);
+    private AcquireAnswer.Granted acquire(LeaseRequest request) throws Exception {
+        AcquireAnswer answer = fixture.store.acquire(request);
         assertThat(answer).isInstanceOf(AcquireAnswer.Granted.class);
         return (AcquireAnswer.Granted) answer;
     }
 
     private void release(LeaseRequest request) throws Exception {
-        under.store.release(SEAT, request.ticket());
+        fixture.store.release(SEAT, request.ticket());
     }
 
     private static String wakeUpOf(LeaseRequest request) {

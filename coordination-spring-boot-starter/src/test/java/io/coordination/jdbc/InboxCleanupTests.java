@@ -37,14 +37,14 @@ class InboxCleanupTests {
     InboxCleanupTests(RealDatabase database) {
         data = database.dataSource();
         jdbc = new JdbcTemplate(data);
-        String letters = table + "_outbox";
+        String outboxTable = table + "_outbox";
         RealDatabase.run(data, InboxTable.SCRIPT, sql -> sql.replace(InboxTable.DEFAULT_NAME, table));
-        RealDatabase.run(data, OutboxTable.SCRIPT, sql -> sql.replace(OutboxTable.DEFAULT_NAME, letters));
-        outbox = new JdbcOutbox(data, new OutboxTable(letters, "shop"));
+        RealDatabase.run(data, OutboxTable.SCRIPT, sql -> sql.replace(OutboxTable.DEFAULT_NAME, outboxTable));
+        outbox = new JdbcOutbox(data, new OutboxTable(outboxTable, "shop"));
     }
 
     @Test
-    void theRowsOfADepartedReceiverGoAfterSevenDays() throws Exception {
+    void rowsOfDepartedReceiverAreDeletedAfterSevenDays() throws Exception {
         new Instance("old").linkedTo(PUBLISHER).handles(PUBLISHER, 1).handles(TOPIC, 1);
         Instance successor = new Instance("new");
 
@@ -56,7 +56,7 @@ class InboxCleanupTests {
     }
 
     @Test
-    void aRunningReceiverKeepsTheRowOfAnIdleTopicAndLosesThatOfAnEndedProcess() throws Exception {
+    void runningReceiverKeepsTopicRowButNotEndedProcessRow() throws Exception {
         new Instance("a").linkedTo(PUBLISHER).handles(PUBLISHER, 1).handles(TOPIC, 1);
         Instance restarted = new Instance("a");
 
@@ -69,9 +69,9 @@ class InboxCleanupTests {
     }
 
     @Test
-    void aReceiverThatComesBackLateKeepsItsRowsFromItsStartOn() throws Exception {
+    void lateReturningReceiverKeepsItsRows() throws Exception {
         new Instance("a").handles(TOPIC, 1);
-        pass(30);
+        advanceDays(30);
 
         new Instance("a").cleanup.keepOwnRows();
         new Instance("b").sweepsAfter(0);
@@ -80,21 +80,21 @@ class InboxCleanupTests {
     }
 
     @Test
-    void theRowOfARunningSenderStays() throws Exception {
+    void rowOfRunningSenderIsKept() throws Exception {
         new Instance("a").linkedTo(PUBLISHER).handles(PUBLISHER, 1).sweepsAfter(8);
 
         assertThat(rows()).containsExactly("a publisher/17");
     }
 
     @Test
-    void aRowStaysWhileTheOutboxHasMessagesOfItsSender() throws Exception {
+    void rowIsKeptWhileOutboxHasMessagesFromItsSender() throws Exception {
         ProcessId durable = new ProcessId("publisher", 17 | 1L << 62);
         Outbox.Row message = outbox.add(PUBLISHER, "sales", Body.of(new byte[1]));
         outbox.claim(List.of(message), PUBLISHER, List.of(new MessageId(durable, 1)));
         new Instance("old").linkedTo(PUBLISHER).handles(durable, 1);
         Instance successor = new Instance("new");
 
-        pass(8);
+        advanceDays(8);
         successor.cleanup.sweep(null);
         successor.sweepsAfter(0);
         assertThat(rows()).hasSize(1);
@@ -105,8 +105,8 @@ class InboxCleanupTests {
     }
 
     @Test
-    void rowsOfOlderReleasesAndOfOtherClustersStay() throws Exception {
-        olderRelease("a", PUBLISHER, 1);
+    void rowsOfOlderReleasesAndOtherClustersAreKept() throws Exception {
+        handleAsOlderRelease("a", PUBLISHER, 1);
         new Instance("a", "staging").handles(TOPIC, 1);
         new Instance("a").handles(new ProcessId("topic-3c4d", 1), 1);
 
@@ -116,7 +116,7 @@ class InboxCleanupTests {
     }
 
     @Test
-    void aNodeThatWentBackToAnOlderReleaseKeepsItsRowsWhileItIsLinked() throws Exception {
+    void downgradedInstanceKeepsItsRowsWhileLinked() throws Exception {
         new Instance("a").linkedTo(PUBLISHER).handles(PUBLISHER, 1).handles(TOPIC, 1);
 
         new Instance("b").linkedTo(new ProcessId("a", 2)).sweepsAfter(8);
@@ -127,11 +127,11 @@ class InboxCleanupTests {
     }
 
     @Test
-    void aRowStaysWhileAnOlderReleaseRaisesIt() throws Exception {
+    void rowIsKeptWhileOlderReleaseUpdatesIt() throws Exception {
         new Instance("a").linkedTo(PUBLISHER).handles(PUBLISHER, 1);
         Instance unlinked = new Instance("b");
 
-        olderRelease("a", PUBLISHER, 2);
+        handleAsOlderRelease("a", PUBLISHER, 2);
         unlinked.sweepsAfter(8);
         assertThat(rows()).hasSize(1);
 
@@ -140,15 +140,15 @@ class InboxCleanupTests {
     }
 
     @Test
-    void aRowStaysIfItWasUsedAfterTheSweepHasReadIt() throws Exception {
+    void rowUsedDuringSweepIsKept() throws Exception {
         ProcessId other = new ProcessId("topic-3c4d", 1);
-        Instance back = new Instance("a").handles(TOPIC, 1).handles(other, 1);
-        pass(8);
-        LastUseRows uses = new LastUseRows(back.inbox.numbers().get(0), "shop", "production");
+        Instance returned = new Instance("a").handles(TOPIC, 1).handles(other, 1);
+        advanceDays(8);
+        LastUseRows uses = new LastUseRows(returned.inbox.numbers().get(0), "shop", "production");
         List<LastUseRows.LastUse> read = new ArrayList<>();
         uses.forEachOlderThan(Duration.ofDays(7), read::add);
 
-        olderRelease("a", TOPIC, 2);
+        handleAsOlderRelease("a", TOPIC, 2);
         new Instance("a").handles(other, 1);
         read.forEach(uses::delete);
 
@@ -157,7 +157,7 @@ class InboxCleanupTests {
     }
 
     @Test
-    void theTimesAreHiddenFromReceiversAndOutliveNoRow() throws Exception {
+    void lastUseRowsAreHiddenAndDeletedWithTheirRow() throws Exception {
         Instance instance = new Instance("a").handles(TOPIC, 1);
         assertThat(instance.inbox.senders()).containsExactly(TOPIC);
 
@@ -168,7 +168,7 @@ class InboxCleanupTests {
     }
 
     @Test
-    void aSweepGoesThroughAllPages() throws Exception {
+    void sweepProcessesAllPages() throws Exception {
         Instance old = new Instance("old");
         for (int sender = 0; sender < 210; sender++) {
             old.handles(new ProcessId("topic-1a2b", sender), 1);
@@ -180,7 +180,7 @@ class InboxCleanupTests {
     }
 
     @Test
-    void aRunningHandlerDelaysNeitherASweepNorForgetting() throws Exception {
+    void runningHandlerBlocksNeitherSweepNorForget() throws Exception {
         new Instance("old").handles(TOPIC, 1);
         Instance busy = new Instance("new").handles(PUBLISHER, 1).handles(TOPIC, 1);
 
@@ -197,7 +197,7 @@ class InboxCleanupTests {
     }
 
     @Test
-    void nothingHappensWithoutTheTable() {
+    void sweepDoesNothingWithoutTheTable() {
         jdbc.execute("drop table " + table);
 
         new Instance("a").cleanup.sweep(outbox);
@@ -209,7 +209,7 @@ class InboxCleanupTests {
                 String.class);
     }
 
-    private void pass(int days) {
+    private void advanceDays(int days) {
         for (String id : jdbc.queryForList("select id from " + table + " where subscriber <> 'board'", String.class)) {
             jdbc.update(
                     "update " + table + " set last_number = last_number - ? where id = ?",
@@ -219,7 +219,7 @@ class InboxCleanupTests {
     }
 
     /** Writes the same rows as the current release, but does not record their use. */
-    private void olderRelease(String receiver, ProcessId sender, long number) throws Exception {
+    private void handleAsOlderRelease(String receiver, ProcessId sender, long number) throws Exception {
         new Instance(receiver).inbox.handleOnce("board", new MessageId(sender, number), () -> {});
     }
 
@@ -250,7 +250,7 @@ class InboxCleanupTests {
         }
 
         void sweepsAfter(int days) {
-            pass(days);
+            advanceDays(days);
             cleanup.sweep(outbox);
         }
     }

@@ -21,7 +21,7 @@ class InstalledServersTests {
 
     @ParameterizedTest
     @CsvSource({"MYSQL, MySQL 8.4., MySQL Connector/J", "POSTGRESQL, PostgreSQL 18., PostgreSQL JDBC Driver"})
-    void aDatabaseHasTheNamedVersionAndItsOwnDriver(RealDatabase database, String product, String driver)
+    void databaseHasDocumentedVersionAndDriver(RealDatabase database, String product, String driver)
             throws SQLException {
         try (Connection connection = database.dataSource().getConnection()) {
             DatabaseMetaData server = connection.getMetaData();

@@ -25,7 +25,7 @@ class JdbcFencingGuardMisuseTests {
     private final JdbcFencingGuard guard = new JdbcFencingGuard(dataSource);
 
     @Test
-    void withoutATransactionTheCheckIsRefused() {
+    void checkFailsWithoutTransaction() {
         assertThatIllegalStateException()
                 .isThrownBy(() -> guard.check(SEAT, TOKEN))
                 .withMessageContaining("\"seat\" [12]")
@@ -34,14 +34,14 @@ class JdbcFencingGuardMisuseTests {
     }
 
     @Test
-    void inATransactionOfAnotherDataSourceTheCheckIsRefused() {
+    void checkFailsInTransactionOfAnotherDataSource() {
         assertThatIllegalStateException()
                 .isThrownBy(() -> inTransaction(h2(), () -> guard.check(SEAT, TOKEN)))
                 .withMessageContaining("does not use the guard's data source");
     }
 
     @Test
-    void aMissingTableIsNamedWithTheScriptThatMakesIt() {
+    void missingTableErrorNamesTheScript() {
         assertThatIllegalStateException()
                 .isThrownBy(() -> inTransaction(dataSource, () -> guard.check(SEAT, TOKEN)))
                 .withMessageContaining("coordination_fence")
@@ -53,13 +53,13 @@ class JdbcFencingGuardMisuseTests {
 
     @ParameterizedTest
     @ValueSource(strings = {"", " ", "fence; drop table seat", "fence--", "a.b.c", "1fence", "fence\"", "fänce"})
-    void whatIsNotAPlainIdentifierIsNotATableName(String name) {
+    void invalidTableNamesAreRejected(String name) {
         assertThatIllegalArgumentException().isThrownBy(() -> new FenceTable(name));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"fence", "_fence2", "sales.fence"})
-    void plainIdentifiersAreTableNames(String name) {
+    void plainIdentifiersAreValidTableNames(String name) {
         assertThatCode(() -> new FenceTable(name)).doesNotThrowAnyException();
     }
 

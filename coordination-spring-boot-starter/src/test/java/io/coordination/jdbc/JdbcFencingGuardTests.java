@@ -42,14 +42,14 @@ class JdbcFencingGuardTests {
     }
 
     @Test
-    void theFirstTokenPasses() {
+    void firstTokenPasses() {
         sell(seat, 7);
 
         assertThat(sales(seat)).containsExactly(7L);
     }
 
     @Test
-    void theSameTokenPassesAgain() {
+    void sameTokenPassesAgain() {
         sell(seat, 7);
         sell(seat, 7);
 
@@ -57,7 +57,7 @@ class JdbcFencingGuardTests {
     }
 
     @Test
-    void aLargerTokenPassesAndShutsOutTheSmallerOne() {
+    void higherTokenPassesAndRejectsLowerOne() {
         sell(seat, 7);
         sell(seat, 8);
 
@@ -68,7 +68,7 @@ class JdbcFencingGuardTests {
     }
 
     @Test
-    void whatAStaleHolderWroteBeforeTheCheckIsRolledBack() {
+    void staleHolderWritesAreRolledBack() {
         sell(seat, 8);
 
         assertThatThrownBy(() -> transaction.executeWithoutResult(status -> {
@@ -80,7 +80,7 @@ class JdbcFencingGuardTests {
     }
 
     @Test
-    void aTokenOfATransactionThatRolledBackIsForgotten() {
+    void tokenOfRolledBackTransactionIsNotStored() {
         transaction.executeWithoutResult(status -> {
             check(seat, 9);
             status.setRollbackOnly();
@@ -90,7 +90,7 @@ class JdbcFencingGuardTests {
     }
 
     @Test
-    void nameAndKeyAreNotRunTogether() {
+    void nameAndKeyAreNotConcatenated() {
         String unique = UUID.randomUUID().toString();
         sell(Resource.of(unique + "a", "bc"), 9);
 
@@ -99,7 +99,7 @@ class JdbcFencingGuardTests {
     }
 
     @Test
-    void upperAndLowerCaseAreDifferentResources() {
+    void resourcesAreCaseSensitive() {
         String unique = UUID.randomUUID().toString();
         sell(Resource.of("Seat", unique), 9);
 
@@ -107,7 +107,7 @@ class JdbcFencingGuardTests {
     }
 
     @Test
-    void theLongestNameAndKeyFit() {
+    void longestNameAndKeyFit() {
         String unique = UUID.randomUUID().toString();
         Resource longest = Resource.of(unique, "k".repeat(Resource.LONGEST - unique.length()));
         sell(longest, 7);
@@ -116,7 +116,7 @@ class JdbcFencingGuardTests {
     }
 
     @Test
-    void writesAreAcceptedInTheOrderOfTokensWhateverTheOrderTheyComeIn() throws Exception {
+    void concurrentWritesAreAcceptedInTokenOrder() throws Exception {
         int writers = 6;
         List<Resource> seats = new ArrayList<>();
         for (int i = 0; i < 25; i++) {

@@ -21,7 +21,7 @@ class JdbcInboxMisuseTests {
     private final AtomicBoolean handled = new AtomicBoolean();
 
     @Test
-    void theTransactionManagerOfAnotherDataSourceIsRefusedBeforeAnythingIsHandled() {
+    void transactionManagerOfAnotherDataSourceIsRejected() {
         JdbcInbox inbox = new JdbcInbox(dataSource, new JdbcTransactionManager(h2()), "box-a");
 
         assertThatIllegalStateException()
@@ -33,7 +33,7 @@ class JdbcInboxMisuseTests {
     }
 
     @Test
-    void aMissingTableIsNamedWithTheScriptThatMakesIt() {
+    void missingTableErrorNamesTheScript() {
         JdbcInbox inbox = new JdbcInbox(dataSource, new JdbcTransactionManager(dataSource), "box-a");
 
         assertThatIllegalStateException()
@@ -45,13 +45,13 @@ class JdbcInboxMisuseTests {
     }
 
     @Test
-    void aReceiverThatNoNodeCanBeIsRefused() {
+    void invalidReceiverIsRejected() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new JdbcInbox(dataSource, new JdbcTransactionManager(dataSource), " "));
     }
 
     @Test
-    void whatIsNotAPlainIdentifierIsNotATableName() {
+    void invalidTableNameIsRejected() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new InboxTable("inbox; drop table seat"))
                 .withMessageContaining("an inbox table must begin with a letter");

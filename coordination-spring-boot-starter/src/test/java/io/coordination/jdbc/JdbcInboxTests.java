@@ -48,7 +48,7 @@ class JdbcInboxTests {
     }
 
     @Test
-    void aMessageIsHandledOnceHoweverOftenItComes() throws Exception {
+    void duplicateMessagesAreHandledOnce() throws Exception {
         assertThat(inbox.handleOnce(BOARD, message(1), sale(1))).isTrue();
         assertThat(inbox.handleOnce(BOARD, message(1), sale(1))).isFalse();
         assertThat(inbox.handleOnce(BOARD, message(2), sale(2))).isTrue();
@@ -58,7 +58,7 @@ class JdbcInboxTests {
     }
 
     @Test
-    void theNextProcessOfTheNodeGoesOnWhereTheLastOneEnded() throws Exception {
+    void restartedProcessContinuesFromLastMessage() throws Exception {
         inbox.handleOnce(BOARD, message(5), sale(5));
 
         JdbcInbox afterRestart = inboxOf(node);
@@ -69,7 +69,7 @@ class JdbcInboxTests {
     }
 
     @Test
-    void aHandlerThatFailsLeavesNeitherWhatItMadeNorTheRecord() throws Exception {
+    void failingHandlerRollsBackItsChangesAndTheRecord() throws Exception {
         IOException failure = new IOException("no paper");
 
         assertThatThrownBy(() -> inbox.handleOnce(BOARD, message(1), () -> {
@@ -89,11 +89,11 @@ class JdbcInboxTests {
     }
 
     @Test
-    void aTransactionOfTheHandlerTakesPartInThatOfTheRecord() throws Exception {
-        TransactionTemplate ofHandler = new TransactionTemplate(transactions);
+    void handlerTransactionJoinsInboxTransaction() throws Exception {
+        TransactionTemplate handlerTransaction = new TransactionTemplate(transactions);
 
         assertThatThrownBy(() -> inbox.handleOnce(BOARD, message(1), () -> {
-                    ofHandler.executeWithoutResult(status -> sell(1));
+                    handlerTransaction.executeWithoutResult(status -> sell(1));
                     throw new IllegalStateException("after the commit, as the handler sees it");
                 }))
                 .isInstanceOf(IllegalStateException.class);
@@ -102,7 +102,7 @@ class JdbcInboxTests {
     }
 
     @Test
-    void subscribersNodesAndProcessesOfSendersHaveRecordsOfTheirOwn() throws Exception {
+    void recordsAreSeparatePerSubscriberReceiverAndSender() throws Exception {
         inbox.handleOnce(BOARD, message(9), sale(9));
 
         assertThat(inbox.handleOnce("mailer", message(1), sale(1))).isTrue();
@@ -114,15 +114,15 @@ class JdbcInboxTests {
     }
 
     @Test
-    void ofTwoProcessesOfANodeTheLaterOneWaitsUntilItIsKnownWhatBecameOfTheMessage() throws Exception {
+    void laterProcessWaitsForOutcomeOfEarlierOne() throws Exception {
         CountDownLatch handling = new CountDownLatch(1);
-        CountDownLatch go = new CountDownLatch(1);
+        CountDownLatch proceed = new CountDownLatch(1);
         AtomicInteger handledByLater = new AtomicInteger();
         ExecutorService threads = Executors.newFixedThreadPool(2);
         try {
             Future<Boolean> earlier = threads.submit(() -> inbox.handleOnce(BOARD, message(1), () -> {
                 handling.countDown();
-                go.await();
+                proceed.await();
                 sell(1);
             }));
             handling.await();
@@ -130,7 +130,7 @@ class JdbcInboxTests {
                     threads.submit(() -> inboxOf(node).handleOnce(BOARD, message(1), handledByLater::incrementAndGet));
             await().until(() -> later.isDone() || waitingStatements() > 0);
             assertThat(later).isNotDone();
-            go.countDown();
+            proceed.countDown();
 
             assertThat(earlier.get()).isTrue();
             assertThat(later.get()).isFalse();
@@ -142,16 +142,16 @@ class JdbcInboxTests {
     }
 
     @Test
-    void manyProcessesOfANodeThatHandleTheSameMessagesMakeOneOfEach() throws Exception {
+    void concurrentProcessesHandleEachMessageOnce() throws Exception {
         int processes = 4;
         ExecutorService threads = Executors.newFixedThreadPool(processes);
         List<Future<?>> done = new ArrayList<>();
         try {
             for (int process = 0; process < processes; process++) {
-                JdbcInbox own = inboxOf(node);
+                JdbcInbox processInbox = inboxOf(node);
                 done.add(threads.submit(() -> {
                     for (long number = 1; number <= 50; number++) {
-                        own.handleOnce(BOARD, message(number), sale(number));
+                        processInbox.handleOnce(BOARD, message(number), sale(number));
                     }
                     return null;
                 }));
@@ -167,7 +167,7 @@ class JdbcInboxTests {
     }
 
     @Test
-    void theRecordOfASenderThatIsForgottenIsGone() throws Exception {
+    void forgetDeletesTheSendersRecord() throws Exception {
         ProcessId other = new ProcessId("box-b", 18);
         inbox.handleOnce(BOARD, message(1), sale(1));
         inbox.handleOnce(BOARD, new MessageId(other, 1), sale(2));

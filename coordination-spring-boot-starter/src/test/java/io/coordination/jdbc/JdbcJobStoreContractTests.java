@@ -48,7 +48,7 @@ class JdbcJobStoreContractTests extends JobStoreContract {
     }
 
     @Test
-    void applicationsInOneTableHaveTheirOwnJobs() {
+    void applicationsSharingTableHaveSeparateJobs() {
         create("jobs_of_two");
         for (String application : List.of("shop", "bank's")) {
             assertThat(store("jobs_of_two", application).replace(first(application)))
@@ -61,7 +61,7 @@ class JdbcJobStoreContractTests extends JobStoreContract {
     }
 
     @Test
-    void eachCallNamesTheScriptWhileTheTableIsMissing() {
+    void missingTableErrorNamesTheScript() {
         JobStore store = store("late_jobs", "");
         assertUnusable(store);
         create("late_jobs");
@@ -79,10 +79,10 @@ class JdbcJobStoreContractTests extends JobStoreContract {
     }
 
     @Test
-    void aChangeOutlivesTheRollbackOfTheCallersTransaction() {
+    void changeSurvivesRollbackOfCallersTransaction() {
         List<String> job = List.of(UUID.randomUUID().toString());
         JobStore store = store();
-        Place.IN_ONE_THAT_IS_ROLLED_BACK.call(
+        TransactionScenario.IN_ONE_THAT_IS_ROLLED_BACK.call(
                 () -> store.replace(List.of(new Change(job.get(0), 0, new Row(1, "state"), ""))), pool, pool);
         assertThat(store.read(job).rows()).hasSize(1);
     }

@@ -50,7 +50,7 @@ class JdbcLeaseStoreTests {
     }
 
     @Test
-    void theClockIsThatOfTheDatabaseInWhateverTimeZoneASessionIs() throws SQLException {
+    void databaseClockIsIndependentOfSessionTimeZone() throws SQLException {
         for (String zone : new String[] {"UTC", "America/New_York", "Asia/Tokyo"}) {
             try (Connection connection = pool.getConnection()) {
                 setTimeZone(connection, zone);
@@ -63,7 +63,7 @@ class JdbcLeaseStoreTests {
     }
 
     @Test
-    void anOldTransactionOfTheCallerChangesNothing() throws Exception {
+    void storeIgnoresCallersTransaction() throws Exception {
         JdbcTransactionManager transactions = new JdbcTransactionManager(pool);
         TransactionStatus transaction = transactions.getTransaction(TransactionDefinition.withDefaults());
         try {
@@ -84,7 +84,7 @@ class JdbcLeaseStoreTests {
     }
 
     @Test
-    void theClockOfTheApplicationDoesNotMatter() throws Exception {
+    void applicationClockIsIgnored() throws Exception {
         LeaseRequest hourAhead =
                 request(new Moment(0, micros() + Duration.ofHours(1).toNanos() / 1_000));
         LeaseRequest hourBehind =
@@ -96,7 +96,7 @@ class JdbcLeaseStoreTests {
     }
 
     @Test
-    void rowsThatNobodyHasUsedGoAndTokensRiseAllTheSame() throws Exception {
+    void tokensKeepIncreasingAfterUnusedRowsAreSwept() throws Exception {
         LeaseRequest old = request();
         LeaseRequest held = new LeaseRequest(Resource.named("held"), ticket(), LEASE, old.holder(), old.sentAt());
         long base = ((AcquireAnswer.Granted) store.acquire(old)).tokenBase();
@@ -113,7 +113,7 @@ class JdbcLeaseStoreTests {
     }
 
     @Test
-    void whoHoldsWhatCanBeReadByPeople() throws Exception {
+    void holderAndResourceAreHumanReadable() throws Exception {
         store.acquire(request());
         assertThat(new JdbcTemplate(pool)
                         .queryForMap("select lock_name, lock_key, thread from " + table.name() + " where owner <> ''")

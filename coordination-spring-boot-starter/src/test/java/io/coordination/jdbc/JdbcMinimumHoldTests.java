@@ -40,11 +40,11 @@ class JdbcMinimumHoldTests extends MinimumHoldCases {
 
     @Override
     protected StoreUnderTest newStore() {
-        return StoppedClock.in(database, table);
+        return StoppedClock.storeIn(database, table);
     }
 
     @Override
-    protected void endHoldOfNewsletter() {
+    protected void endNewsletterHold() {
         String statement = """
                 update coordination_lock set owner = '', lease_until = 0
                 where lock_name = 'newsletter' and lock_key = '' and owner like 'box-a/%'""";
@@ -60,7 +60,7 @@ class JdbcMinimumHoldTests extends MinimumHoldCases {
     }
 
     @Test
-    void theHoldOfOnePermitDoesNotReachAnotherOfTheSameTicket() throws Exception {
+    void holdOfOnePermitDoesNotAffectAnother() throws Exception {
         Resource held = Resource.of("exports", "0");
         Resource other = Resource.of("exports", "1");
         JdbcLeaseStore store = storeAt(START);
@@ -76,7 +76,7 @@ class JdbcMinimumHoldTests extends MinimumHoldCases {
     }
 
     @Test
-    void eachHoldOfAFullBatchHasItsOwnLength() throws Exception {
+    void eachHoldInFullBatchKeepsItsOwnLength() throws Exception {
         List<LeaseRequest> holds = IntStream.range(0, LeaseBatches.MAXIMUM_SIZE)
                 .mapToObj(tenant -> request(Resource.named("billing-" + tenant), Duration.ofHours(tenant + 1)))
                 .toList();

@@ -27,7 +27,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 class LocksUnderLoadTests {
 
     @RegisterExtension
-    final CopiesOnAStore copies = new CopiesOnAStore();
+    final StoreBackedInstances instances = new StoreBackedInstances();
 
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration
@@ -44,22 +44,22 @@ class LocksUnderLoadTests {
 
     @ParameterizedTest
     @StoreSource({"H2", "POSTGRESQL", "MARIADB", "MYSQL", "REDIS"})
-    void callsInTurnAndTransactionsThatFillThePoolAreAllServed(String store) throws Exception {
-        List<ConfigurableApplicationContext> both = Stream.of("a", "b")
-                .map(node -> copies.start(store, List.of(Shop.class), "--coordination.node-id=" + node))
+    void locksAreGrantedWhileThePoolIsExhausted(String store) throws Exception {
+        List<ConfigurableApplicationContext> contexts = Stream.of("a", "b")
+                .map(node -> instances.start(store, List.of(Shop.class), "--coordination.node-id=" + node))
                 .toList();
         for (int call = 0; call < 100; call++) {
-            assertThat(both.get(call % 2).getBean(Carts.class).change(7)).isEqualTo(7);
+            assertThat(contexts.get(call % 2).getBean(Carts.class).change(7)).isEqualTo(7);
         }
 
-        TransactionTemplate transaction = both.get(0).getBean(TransactionTemplate.class);
+        TransactionTemplate transaction = contexts.get(0).getBean(TransactionTemplate.class);
         CountDownLatch poolIsFull = new CountDownLatch(10);
         ExecutorService threads = Executors.newFixedThreadPool(50);
         List<Future<Integer>> results = threads.invokeAll(IntStream.range(0, 50)
                 .<Callable<Integer>>mapToObj(id -> () -> transaction.execute(status -> {
                     poolIsFull.countDown();
                     assertThatCode(poolIsFull::await).doesNotThrowAnyException();
-                    return both.get(0).getBean(Carts.class).change(id);
+                    return contexts.get(0).getBean(Carts.class).change(id);
                 }))
                 .toList());
         threads.shutdown();
@@ -67,7 +67,7 @@ class LocksUnderLoadTests {
         assertThat(results)
                 .map(Future::get)
                 .isEqualTo(IntStream.range(0, 50).boxed().toList());
-        assertThat(both.get(0)
+        assertThat(contexts.get(0)
                         .getBean(MeterRegistry.class)
                         .get("coordination.store.requests")
                         .functionCounter()

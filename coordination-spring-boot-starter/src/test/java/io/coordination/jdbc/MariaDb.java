@@ -32,11 +32,11 @@ public final class MariaDb {
         try {
             int port = FreePort.find();
             // Each JVM needs its own binaries, because it deletes them on exit
-            Path programs = Files.createTempDirectory("coordination-mariadb");
+            Path binaries = Files.createTempDirectory("coordination-mariadb");
             DBConfigurationBuilder settings = DBConfigurationBuilder.newBuilder();
             settings.setPort(port);
-            settings.setBaseDir(programs.toFile());
-            settings.setLibDir(programs.resolve("libs").toFile());
+            settings.setBaseDir(binaries.toFile());
+            settings.setLibDir(binaries.resolve("libs").toFile());
             settings.addArg("--user=root");
             // Commits must be visible to other connections, but need not survive a power failure
             settings.addArg("--innodb-flush-log-at-trx-commit=0");

@@ -49,8 +49,8 @@ public final class MySql {
         // Commits must be visible to other connections, but need not survive a power failure
         String noFlush = "--innodb-flush-method=nosync";
         process.initialize(mysqld, "--no-defaults", "--initialize-insecure", data, noFlush);
-        int free = FreePort.find();
-        String asRoot = SERVER.formatted(free) + OPTIONS + "&user=root";
+        int freePort = FreePort.find();
+        String asRoot = SERVER.formatted(freePort) + OPTIONS + "&user=root";
         process.start(
                 asRoot,
                 mysqld,
@@ -60,7 +60,7 @@ public final class MySql {
                 "--innodb-flush-log-at-trx-commit=0",
                 "--sync-binlog=0",
                 "--bind-address=127.0.0.1",
-                "--port=" + free,
+                "--port=" + freePort,
                 "--socket=socket",
                 "--mysqlx=off",
                 "--performance-schema=off",
@@ -70,6 +70,6 @@ public final class MySql {
         JdbcTemplate root = new JdbcTemplate(new DriverManagerDataSource(asRoot));
         root.execute("create user shop identified with caching_sha2_password by 'secret'");
         root.execute("grant all on *.* to shop");
-        return free;
+        return freePort;
     }
 }

@@ -2,8 +2,8 @@ package io.coordination.jdbc;
 
 import static io.coordination.jdbc.DurableInstances.byKey;
 import static io.coordination.jdbc.DurableInstances.eventually;
-import static io.coordination.jdbc.DurableInstances.onEach;
-import static io.coordination.jdbc.DurableInstances.once;
+import static io.coordination.jdbc.DurableInstances.perInstanceSubscriber;
+import static io.coordination.jdbc.DurableInstances.oncePerApplicationSubscriber;
 import static io.coordination.jdbc.DurableInstances.orders;
 import static io.coordination.jdbc.DurableInstances.withAttempts;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -50,23 +50,23 @@ class OncePerApplicationTests {
     }
 
     private Subscriber<String> shipping() {
-        return once("shipping", message -> {
+        return oncePerApplicationSubscriber("shipping", message -> {
             shop.ship(message.payload());
             handled.add(message.payload());
         });
     }
 
     @Test
-    void instancesShareTheWorkAndKeepTheOrderOfEachKey() {
-        CountDownLatch allWork = new CountDownLatch(3);
+    void instancesShareWorkAndPreserveOrderPerKey() {
+        CountDownLatch allWorking = new CountDownLatch(3);
         List<Instance> instances = new ArrayList<>();
         for (String node : List.of("a", "b", "c")) {
-            AtomicBoolean hasBegun = new AtomicBoolean();
-            Subscriber<String> shipping = once("shipping", message -> {
-                if (!hasBegun.getAndSet(true)) {
-                    allWork.countDown();
+            AtomicBoolean hasStarted = new AtomicBoolean();
+            Subscriber<String> shipping = oncePerApplicationSubscriber("shipping", message -> {
+                if (!hasStarted.getAndSet(true)) {
+                    allWorking.countDown();
                 }
-                allWork.await();
+                allWorking.await();
                 shop.ship(message.payload());
                 handled.add(message.payload());
             });
@@ -83,19 +83,19 @@ class OncePerApplicationTests {
     }
 
     @Test
-    void messagesOfSeveralInstancesAreHandledInCommitOrderAndNotAsTheyWereWritten() {
+    void messagesAreHandledInCommitOrder() {
         shop.start("worker", shipping()).close();
         Instance first = shop.start("a");
         Instance second = shop.start("b");
         // Closed instances no longer assign positions, as if they were killed right after committing
         first.close();
         second.close();
-        TransactionTemplate inner = Place.transaction(shop.data);
+        TransactionTemplate inner = TransactionScenario.transaction(shop.dataSource);
         inner.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
 
-        Place.transaction(shop.data).executeWithoutResult(status -> {
+        TransactionScenario.transaction(shop.dataSource).executeWithoutResult(status -> {
             first.publish("k written first");
-            inner.executeWithoutResult(own -> second.publish("k committed first"));
+            inner.executeWithoutResult(innerStatus -> second.publish("k committed first"));
             first.publish("k written last");
         });
         shop.start("worker", shipping());
@@ -104,15 +104,15 @@ class OncePerApplicationTests {
     }
 
     @Test
-    void aMessageThatIsPublishedDuringTheCommitIsHandledAndOneThatIsRolledBackIsNot() {
+    void handlesMessagesFromCommitCallbacksButNotRolledBack() {
         Instance instance = shop.start("a", shipping());
 
-        Place.transaction(shop.data).executeWithoutResult(status -> {
+        TransactionScenario.transaction(shop.dataSource).executeWithoutResult(status -> {
             Object savepoint = status.createSavepoint();
             instance.publish("k undone");
             status.rollbackToSavepoint(savepoint);
         });
-        Place.transaction(shop.data)
+        TransactionScenario.transaction(shop.dataSource)
                 .executeWithoutResult(status ->
                         TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
                             @Override
@@ -137,9 +137,9 @@ class OncePerApplicationTests {
     }
 
     @Test
-    void aFailingMessageHoldsUpOnlyItsKeyAndItsWritesAreUndone() {
+    void failingMessageIsRolledBackAndBlocksOnlyItsKey() {
         AtomicBoolean isDown = new AtomicBoolean(true);
-        Instance instance = shop.start("a", withAttempts(Integer.MAX_VALUE, once("shipping", message -> {
+        Instance instance = shop.start("a", withAttempts(Integer.MAX_VALUE, oncePerApplicationSubscriber("shipping", message -> {
             shop.ship(message.payload());
             if (isDown.get() && message.payload().startsWith("k0")) {
                 throw new IOException("The carrier is not responding.");
@@ -162,18 +162,18 @@ class OncePerApplicationTests {
     /** On PostgreSQL, messages after an instance's first one are recorded together with their commit. */
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
-    void whenTwoInstancesRunOneMessageOnlyOneCommits(int handledBefore) throws Exception {
-        CountDownLatch isPaused = new CountDownLatch(1);
-        CountDownLatch resumes = new CountDownLatch(1);
-        Instance paused = shop.start("paused", once("shipping", message -> {
+    void onlyOneOfTwoConcurrentHandlersCommits(int handledBefore) throws Exception {
+        CountDownLatch pausedLatch = new CountDownLatch(1);
+        CountDownLatch resume = new CountDownLatch(1);
+        Instance paused = shop.start("paused", oncePerApplicationSubscriber("shipping", message -> {
             shop.ship(message.payload());
             if (message.payload().equals("k0 " + handledBefore)) {
-                isPaused.countDown();
-                resumes.await();
+                pausedLatch.countDown();
+                resume.await();
             }
         }));
         shop.sell(paused, orders(3, 1));
-        isPaused.await();
+        pausedLatch.await();
 
         shop.start("other", shipping());
         eventually(() -> {
@@ -181,20 +181,20 @@ class OncePerApplicationTests {
             shop.jdbc.update("update logged_outbox_key set due_at = 0 where owner like 'paused/%'");
             assertThat(shop.shipments()).hasSize(3);
         });
-        resumes.countDown();
+        resume.countDown();
         paused.close();
 
         assertThat(shop.shipments()).containsExactlyInAnyOrderElementsOf(orders(3, 1));
     }
 
     @Test
-    void aMessageWhoseTransactionWasRolledBackUnderTheListenerComesAgain() {
-        Instance instance = shop.start("a", once("shipping", message -> {
+    void messageIsRedeliveredAfterUnnoticedRollback() {
+        Instance instance = shop.start("a", oncePerApplicationSubscriber("shipping", message -> {
             shop.ship(message.payload());
             if (message.attempt() == 1) {
                 // Simulate a deadlock exception that the listener catches
                 assertThatException().isThrownBy(() -> shop.jdbc.execute("select 1 from missing"));
-                if (!Dialect.of(shop.jdbc).failsAfterAnError()) {
+                if (!Dialect.of(shop.jdbc).abortsTransactionOnError()) {
                     shop.jdbc.execute("rollback");
                 }
             }
@@ -209,10 +209,10 @@ class OncePerApplicationTests {
     }
 
     @Test
-    void theConnectionOfAListenerHasANetworkTimeoutBeyondThatOfTheListener() {
+    void networkTimeoutExceedsListenerTimeout() {
         List<Integer> timeouts = new CopyOnWriteArrayList<>();
         Instance instance = shop.start(
-                "a", once("shipping", message -> timeouts.add(shop.jdbc.execute(Connection::getNetworkTimeout))));
+                "a", oncePerApplicationSubscriber("shipping", message -> timeouts.add(shop.jdbc.execute(Connection::getNetworkTimeout))));
 
         shop.sell(instance, orders(2, 1));
 
@@ -221,8 +221,8 @@ class OncePerApplicationTests {
     }
 
     @Test
-    void deadLettersOutliveTheirInstanceAndAreRedeliveredOnce() {
-        Instance failing = shop.start("old", withAttempts(2, once("shipping", message -> {
+    void deadLettersSurviveRestartAndAreRedeliveredOnce() {
+        Instance failing = shop.start("old", withAttempts(2, oncePerApplicationSubscriber("shipping", message -> {
             throw new IllegalStateException("No address for \0 \u20ac " + message.payload());
         })));
         shop.sell(failing, List.of("k 1", "k 2", "keyless"));
@@ -240,20 +240,20 @@ class OncePerApplicationTests {
         String first = byAttempts.get(2).get(0).id();
         assertThat(List.of(web.redeliver(first), web.redeliver(first))).containsExactly(true, false);
         assertThat(web.discard(byAttempts.get(2).get(1).id())).isTrue();
-        List<String> others = new CopyOnWriteArrayList<>();
-        shop.start("new", shipping(), onEach("mails", message -> others.add(message.payload())));
+        List<String> otherListenerMessages = new CopyOnWriteArrayList<>();
+        shop.start("new", shipping(), perInstanceSubscriber("mails", message -> otherListenerMessages.add(message.payload())));
 
         shop.awaitEmptyTables();
         assertThat(shop.shipments()).containsExactly("k 1");
-        assertThat(others).isEmpty();
+        assertThat(otherListenerMessages).isEmpty();
         assertThat(web.deadLetters(null, 10)).isEqualTo(byAttempts.get(0));
     }
 
     @Test
-    void aListenerKeepsItsBacklogWhenItBeginsToRunOnceAndWhenItStopsThat() {
-        shop.start("first", onEach("shipping", message -> {})).close();
+    void backlogSurvivesTogglingOncePerApplication() {
+        shop.start("first", perInstanceSubscriber("shipping", message -> {})).close();
         shop.sell(shop.start("job"), List.of("k 1", "k 2"));
-        Instance failing = shop.start("second", once("shipping", message -> {
+        Instance failing = shop.start("second", oncePerApplicationSubscriber("shipping", message -> {
             if (message.payload().equals("k 2")) {
                 throw new IOException("The carrier is not responding.");
             }
@@ -262,7 +262,7 @@ class OncePerApplicationTests {
         eventually(() -> assertThat(handled).hasSize(1));
         failing.close();
 
-        shop.start("third", onEach("shipping", message -> handled.add(message.payload())));
+        shop.start("third", perInstanceSubscriber("shipping", message -> handled.add(message.payload())));
 
         shop.awaitEmptyTables();
         assertThat(handled).containsExactly("k 1", "k 2");

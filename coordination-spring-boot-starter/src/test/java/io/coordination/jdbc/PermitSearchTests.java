@@ -25,95 +25,95 @@ class PermitSearchTests {
     private static final int LIMIT = LockOptions.MAXIMUM_PERMITS;
     private static final Permit FIRST = new Permit(Resource.of("exports", "Müller {x} \uD83D\uDE00"), 0, LIMIT);
 
-    private final StoreAtHand.Kind kind;
-    private final StoreAtHand under;
+    private final LeaseStoreFixture.Kind kind;
+    private final LeaseStoreFixture fixture;
 
-    PermitSearchTests(StoreAtHand.Kind kind) {
+    PermitSearchTests(LeaseStoreFixture.Kind kind) {
         this.kind = kind;
-        under = new StoreAtHand(kind);
+        fixture = new LeaseStoreFixture(kind);
     }
 
     @AfterEach
     void close() throws Exception {
-        under.close();
+        fixture.close();
     }
 
     @Test
-    void oneRequestFindsTheLastFreePermitOrThatThereIsNone() throws Exception {
+    void singleRequestFindsLastFreePermitOrNone() throws Exception {
         List<LeaseRequest> held = IntStream.range(0, LIMIT)
                 .mapToObj(number -> plain(FIRST.plus(number), "b"))
                 .toList();
         assertThat(answers(held)).hasOnlyElementsOfType(AcquireAnswer.Granted.class);
 
         for (int number : new int[] {0, 499, LIMIT - 1}) {
-            assertThat(under.store.acquire(search(FIRST.plus(500)))).isEqualTo(new AcquireAnswer.NoFreePermit());
-            under.store.release(held.get(number).resource(), held.get(number).ticket());
+            assertThat(fixture.store.acquire(search(FIRST.plus(500)))).isEqualTo(new AcquireAnswer.NoFreePermit());
+            fixture.store.release(held.get(number).resource(), held.get(number).ticket());
 
             LeaseRequest search = search(FIRST.plus(500));
-            assertThat(permit(under.store.acquire(search))).isEqualTo(FIRST.plus(number));
-            assertThat(under.store.renew(search.only(FIRST.plus(number)))).isInstanceOf(RenewAnswer.Renewed.class);
+            assertThat(permit(fixture.store.acquire(search))).isEqualTo(FIRST.plus(number));
+            assertThat(fixture.store.renew(search.only(FIRST.plus(number)))).isInstanceOf(RenewAnswer.Renewed.class);
         }
-        assertThat(under.wakeUps()).as("a search does not join any queue").isEmpty();
+        assertThat(fixture.wakeUps()).as("a search does not join any queue").isEmpty();
     }
 
     @Test
-    void aSearchDoesNotDependOnTheDigitsOfTheLocale() throws Exception {
-        Locale before = Locale.getDefault(Locale.Category.FORMAT);
+    void searchIsIndependentOfLocaleDigits() throws Exception {
+        Locale originalLocale = Locale.getDefault(Locale.Category.FORMAT);
         Locale.setDefault(Locale.Category.FORMAT, Locale.forLanguageTag("ar-EG"));
         try {
-            assertThat(permit(under.store.acquire(search(FIRST.plus(7))))).isEqualTo(FIRST.plus(7));
+            assertThat(permit(fixture.store.acquire(search(FIRST.plus(7))))).isEqualTo(FIRST.plus(7));
         } finally {
-            Locale.setDefault(Locale.Category.FORMAT, before);
+            Locale.setDefault(Locale.Category.FORMAT, originalLocale);
         }
     }
 
     @Test
-    void aRepeatedSearchGetsTheSameGrant() throws Exception {
-        under.store.acquire(plain(FIRST, "b"));
+    void repeatedSearchReturnsSameGrant() throws Exception {
+        fixture.store.acquire(plain(FIRST, "b"));
         // In a cluster the search takes several steps, which do not check for the ticket's own lease
         LeaseRequest search = search(kind.name().endsWith("CLUSTER") ? FIRST.plus(1) : FIRST);
 
-        AcquireAnswer answer = under.store.acquire(search);
+        AcquireAnswer answer = fixture.store.acquire(search);
 
         assertThat(permit(answer)).isEqualTo(FIRST.plus(1));
-        assertThat(under.store.acquire(search)).isEqualTo(answer);
+        assertThat(fixture.store.acquire(search)).isEqualTo(answer);
     }
 
     @Test
-    void searchesOfOneBatchGetDifferentPermitsBesideOtherRequests() throws Exception {
+    void searchesInOneBatchGetDifferentPermits() throws Exception {
         answers(List.of(plain(FIRST, "b"), plain(FIRST.plus(1), "b"), plain(FIRST.plus(2), "b")));
 
         List<AcquireAnswer> answers = answers(List.of(
                 search(FIRST),
                 search(FIRST.plus(1)),
                 search(FIRST.plus(3)),
-                StoreAtHand.request(Resource.named("report"), "a")));
+                LeaseStoreFixture.request(Resource.named("report"), "a")));
 
         assertThat(answers.subList(0, 3)).map(answer -> permit(answer).number()).containsExactlyInAnyOrder(3, 4, 5);
         assertThat(answers.get(3)).isInstanceOf(AcquireAnswer.Granted.class);
     }
 
     @Test
-    void aBatchReleasesEachPermitOnlyForTheTicketThatItNames() throws Exception {
+    void batchReleasesPermitOnlyForMatchingTicket() throws Exception {
         LeaseRequest served = plain(FIRST, "a");
         LeaseRequest earlier = plain(FIRST, "a");
-        under.store.acquire(served);
+        fixture.store.acquire(served);
 
-        under.batches
-                .release(List.of(StoreAtHand.releaseOf(earlier), StoreAtHand.releaseOf(served.only(FIRST.plus(1)))))
+        fixture.batches
+                .release(List.of(LeaseStoreFixture.releaseOf(earlier), LeaseStoreFixture.releaseOf(served.only(FIRST.plus(1)))))
                 .forEach(CompletableFuture::join);
 
-        assertThat(under.store.renew(served)).isInstanceOf(RenewAnswer.Renewed.class);
+        assertThat(fixture.store.renew(served)).isInstanceOf(RenewAnswer.Renewed.class);
     }
 
     private List<AcquireAnswer> answers(List<LeaseRequest> requests) throws Exception {
-        return under.batches.acquire(requests).stream()
+        return fixture.batches.acquire(requests).stream()
                 .map(CompletableFuture::join)
                 .toList();
     }
 
     private static LeaseRequest plain(Permit permit, String node) {
-        return StoreAtHand.request(permit.resource(), node);
+        return LeaseStoreFixture.request(permit.resource(), node);
     }
 
     private static LeaseRequest search(Permit first) {

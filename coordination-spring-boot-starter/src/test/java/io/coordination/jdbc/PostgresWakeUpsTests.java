@@ -17,62 +17,62 @@ import org.springframework.jdbc.core.JdbcTemplate;
 @Tag("servers")
 class PostgresWakeUpsTests {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Resource SEAT = Resource.of("seat", "ünïcödé 'quoted'");
 
     @Test
-    void oneInstanceWakesAnotherAndOnlyTheHolderIsToldThatItsLockIsWanted() {
+    void releaseWakesAllButRequestNotifiesOnlyHolder() {
         DataSource pool = RealDatabase.POSTGRESQL.dataSource();
-        try (PostgresWakeUps here = new PostgresWakeUps(pool, new ProcessId("here", 1), PATIENCE);
-                PostgresWakeUps there = new PostgresWakeUps(pool, new ProcessId("there", 1), PATIENCE)) {
-            List<Resource> heardHere = heard(here.wakeUps());
-            List<Resource> heardThere = heard(there.wakeUps());
+        try (PostgresWakeUps local = new PostgresWakeUps(pool, new ProcessId("here", 1), TIMEOUT);
+                PostgresWakeUps remote = new PostgresWakeUps(pool, new ProcessId("there", 1), TIMEOUT)) {
+            List<Resource> receivedLocally = received(local.wakeUps());
+            List<Resource> receivedRemotely = received(remote.wakeUps());
             // Notifications sent before the listener has started are lost
             Awaitility.await().until(() -> {
-                here.wakeUps().free(SEAT);
-                return heardThere.contains(SEAT) && heardHere.contains(SEAT);
+                local.wakeUps().free(SEAT);
+                return receivedRemotely.contains(SEAT) && receivedLocally.contains(SEAT);
             });
             Resource wanted = Resource.named("wanted");
 
-            here.wakeUps().wanted(wanted, "there/1");
+            local.wakeUps().wanted(wanted, "there/1");
 
-            Awaitility.await().until(() -> heardThere.contains(wanted));
-            assertThat(heardHere).doesNotContain(wanted);
+            Awaitility.await().until(() -> receivedRemotely.contains(wanted));
+            assertThat(receivedLocally).doesNotContain(wanted);
         }
     }
 
     @Test
-    void aConnectionThatBreaksIsMadeAnew() {
+    void brokenConnectionIsReplaced() {
         DataSource pool = RealDatabase.POSTGRESQL.dataSource();
-        try (PostgresWakeUps wakeUps = new PostgresWakeUps(pool, new ProcessId("here", 1), PATIENCE)) {
-            List<Resource> heard = heard(wakeUps.wakeUps());
-            awaitWakeUp(wakeUps, heard);
+        try (PostgresWakeUps wakeUps = new PostgresWakeUps(pool, new ProcessId("here", 1), TIMEOUT)) {
+            List<Resource> received = received(wakeUps.wakeUps());
+            awaitWakeUp(wakeUps, received);
 
             new JdbcTemplate(pool)
                     .queryForList(
                             "select pg_terminate_backend(pid) from pg_stat_activity where query like 'listen%' or query = ''"
                                     + " and pid <> pg_backend_pid()");
-            heard.clear();
+            received.clear();
 
-            awaitWakeUp(wakeUps, heard);
+            awaitWakeUp(wakeUps, received);
         }
     }
 
     @Test
-    void theyGoToTheChannelOfVersion1() {
+    void channelNameMatchesFirstRelease() {
         assertThat(PostgresWakeUps.CHANNEL).isEqualTo("coordination_lock");
     }
 
-    private static void awaitWakeUp(PostgresWakeUps wakeUps, List<Resource> heard) {
-        Awaitility.await().atMost(PATIENCE).until(() -> {
+    private static void awaitWakeUp(PostgresWakeUps wakeUps, List<Resource> received) {
+        Awaitility.await().atMost(TIMEOUT).until(() -> {
             wakeUps.wakeUps().free(SEAT);
-            return heard.contains(SEAT);
+            return received.contains(SEAT);
         });
     }
 
-    private static List<Resource> heard(SharedWakeUps wakeUps) {
-        List<Resource> heard = new CopyOnWriteArrayList<>();
-        Object unused = wakeUps.subscribe(heard::add);
-        return heard;
+    private static List<Resource> received(SharedWakeUps wakeUps) {
+        List<Resource> received = new CopyOnWriteArrayList<>();
+        Object unused = wakeUps.subscribe(received::add);
+        return received;
     }
 }

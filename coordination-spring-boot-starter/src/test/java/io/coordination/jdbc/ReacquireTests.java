@@ -38,7 +38,7 @@ class ReacquireTests {
 
     @ParameterizedTest
     @StoreSource({"H2", "POSTGRESQL", "MARIADB", "MYSQL", "REDIS"})
-    void onlyTheHolderTakesALockAgainAndOnlyIfNoOtherWaits(String kind) throws Exception {
+    void onlyHolderReacquiresAndOnlyWithoutWaiters(String kind) throws Exception {
         BlockingLeaseStore store = store(kind);
         assertThat(store.reacquire(request(1).ticket(), request(2)))
                 .as("never acquired")

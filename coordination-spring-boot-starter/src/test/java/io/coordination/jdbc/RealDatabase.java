@@ -88,9 +88,9 @@ enum RealDatabase {
     }
 
     /** @param transformer modifies the script before it runs */
-    static void run(DataSource dataSource, String script, UnaryOperator<String> change) {
+    static void run(DataSource dataSource, String script, UnaryOperator<String> transformer) {
         try {
-            String sql = change.apply(new ClassPathResource(script).getContentAsString(StandardCharsets.UTF_8));
+            String sql = transformer.apply(new ClassPathResource(script).getContentAsString(StandardCharsets.UTF_8));
             ResourceDatabasePopulator populator =
                     new ResourceDatabasePopulator(new ByteArrayResource(sql.getBytes(StandardCharsets.UTF_8)));
             // Preserve block comments, which MariaDB interprets

@@ -1,6 +1,6 @@
 package io.coordination.jdbc;
 
-import static io.coordination.jdbc.CopiesOnAStore.eventually;
+import static io.coordination.jdbc.StoreBackedInstances.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.ProcessId;
@@ -28,7 +28,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 class RegistriesTests {
     private static final ProcessId RUNNING = new ProcessId("running", 1);
     private static final Duration HOUR = Duration.ofHours(1);
-    private static final String FAR = "9000000000000000";
+    private static final String FAR_FUTURE = "9000000000000000";
 
     private final String name = "r" + UUID.randomUUID().toString().replace("-", "");
 
@@ -88,26 +88,26 @@ class RegistriesTests {
     void unreadableFieldsAreSkipped(CapturedOutput output) {
         writeToRedis(Map.of(
                 "no times", "text",
-                "two lines", "1\n" + FAR,
-                "three lines", "1\n" + FAR + "\nnode/1",
-                "process", "1\n" + FAR + "\nno number\ndetails",
-                "start", "9".repeat(30) + "\n" + FAR + "\nnode/1\ndetails",
-                "expiry", "1\n" + FAR + "x\nnode/1\ndetails",
+                "two lines", "1\n" + FAR_FUTURE,
+                "three lines", "1\n" + FAR_FUTURE + "\nnode/1",
+                "process", "1\n" + FAR_FUTURE + "\nno number\ndetails",
+                "start", "9".repeat(30) + "\n" + FAR_FUTURE + "\nnode/1\ndetails",
+                "expiry", "1\n" + FAR_FUTURE + "x\nnode/1\ndetails",
                 "endless\nforged", "1\n" + "9".repeat(400) + "\nnode/1\ndetails",
-                "huge", "1\n" + FAR + "\nnode/1\n" + "x".repeat(1 << 20)));
+                "huge", "1\n" + FAR_FUTURE + "\nnode/1\n" + "x".repeat(1 << 20)));
         assertSkippedWithOneWarning(inRedis(), output);
     }
 
     @Test
-    void aRunningProcessIsFoundAmongThousandsOfFields(CapturedOutput output) {
+    void runningProcessIsFoundAmongThousandsOfFields(CapturedOutput output) {
         Map<String, String> fields = new HashMap<>();
-        IntStream.range(1, 5_000).forEach(i -> fields.put(id(i), "1\n" + FAR + "\nleft/" + i + "\ndetails"));
+        IntStream.range(1, 5_000).forEach(i -> fields.put(id(i), "1\n" + FAR_FUTURE + "\nleft/" + i + "\ndetails"));
         writeToRedis(fields);
         assertBounded(inRedis(), output);
     }
 
     @Test
-    void aRunningProcessIsFoundAmongManyRows(CapturedOutput output) {
+    void runningProcessIsFoundAmongManyRows(CapturedOutput output) {
         JdbcRegistry registry = inDatabase(RealDatabase.H2.dataSource());
         IntStream.range(1, 600).forEach(i -> registry.put(id(i), new ProcessId("left", i), "", Duration.ofDays(1)));
         assertBounded(registry, output);
@@ -124,7 +124,7 @@ class RegistriesTests {
 
     @ParameterizedTest
     @StoreSource({"H2", "POSTGRESQL", "MARIADB", "MYSQL", "REDIS"})
-    void oneClaimantHasANodeIdUntilItReleasesItOrItExpires(String store) {
+    void nodeIdHasOneClaimantUntilReleaseOrExpiry(String store) {
         NodeIdReservations reservations = store.equals("REDIS")
                 ? inRedis()
                 : inDatabase(RealDatabase.valueOf(store).dataSource());

@@ -40,37 +40,37 @@ class ReleasedTablesTests {
 
     @ParameterizedTest
     @MethodSource("releases")
-    void theScriptsCreateTheColumnsOfARelease(String release) throws Exception {
+    void scriptsKeepReleasedColumnsCompatible(String release) throws Exception {
         Map<String, Column> released;
         try (FileSystem jar = FileSystems.newFileSystem(
                 Path.of("../tests/compatibility/released", release, "coordination-spring-boot-starter.jar"))) {
             released = columns(jar.getPath(SCRIPTS));
         }
-        Map<String, Column> today = columns(Path.of("src/main/resources", SCRIPTS));
+        Map<String, Column> current = columns(Path.of("src/main/resources", SCRIPTS));
 
-        List<String> broken = new ArrayList<>();
-        released.forEach((name, before) -> {
-            Column now = today.get(name);
-            if (now == null) {
-                broken.add("The column `" + name + "` of " + release + " has been removed, but stored data and running instances need it." + " Keep it in the script.");
-            } else if (!now.type().equals(before.type()) || now.length() < before.length()) {
-                broken.add("The column `" + name + "` is " + now + " and no longer " + before + " as in " + release
+        List<String> problems = new ArrayList<>();
+        released.forEach((name, releasedColumn) -> {
+            Column currentColumn = current.get(name);
+            if (currentColumn == null) {
+                problems.add("The column `" + name + "` of " + release + " has been removed, but stored data and running instances need it." + " Keep it in the script.");
+            } else if (!currentColumn.type().equals(releasedColumn.type()) || currentColumn.length() < releasedColumn.length()) {
+                problems.add("The column `" + name + "` is " + currentColumn + " and no longer " + releasedColumn + " as in " + release
                         + ". Keep its type and its length.");
             }
         });
-        today.forEach((name, now) -> {
+        current.forEach((name, currentColumn) -> {
             boolean isReleasedTable = released.keySet().stream()
-                    .anyMatch(each -> each.startsWith(name.substring(0, name.indexOf('.') + 1)));
+                    .anyMatch(releasedName -> releasedName.startsWith(name.substring(0, name.indexOf('.') + 1)));
             if (isReleasedTable
-                    && now.isRequired()
+                    && currentColumn.isRequired()
                     && !(released.containsKey(name) && released.get(name).isRequired())) {
-                broken.add("The column `" + name + "` must have a default or allow null: instances of " + release
+                problems.add("The column `" + name + "` must have a default or allow null: instances of " + release
                         + " may not fill it.");
             }
         });
 
         assertThat(released).isNotEmpty();
-        assertThat(broken).withFailMessage(() -> String.join("\n", broken)).isEmpty();
+        assertThat(problems).withFailMessage(() -> String.join("\n", problems)).isEmpty();
     }
 
     /** Returns the columns, keyed by {@code table.column}. */

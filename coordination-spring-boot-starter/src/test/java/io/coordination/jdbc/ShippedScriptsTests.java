@@ -25,12 +25,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ShippedScriptsTests {
 
     private static final String FOLDER = "io/coordination/jdbc";
-    private static final Path TODAY = Path.of("src/main/resources", FOLDER);
+    private static final Path CURRENT_SCRIPTS = Path.of("src/main/resources", FOLDER);
     private static final List<String> DATABASES = List.of("postgresql", "mysql", "mariadb", "h2");
     private static final Pattern TABLE = Pattern.compile("create table if not exists (\\w+)");
 
     /** Only MySQL and MariaDB read these comments, and some tools remove them. */
-    private static final Pattern FOR_MYSQL = Pattern.compile(" /\\*! (.*?) \\*/");
+    private static final Pattern MYSQL_COMMENT = Pattern.compile(" /\\*! (.*?) \\*/");
 
     private record Release(String name, List<String> addedScripts) {}
 
@@ -40,7 +40,7 @@ class ShippedScriptsTests {
             new Release("0.3", List.of("durable.sql", "operation.sql", "job.sql")));
 
     @Test
-    void theShippedFilesAreTheGeneratedOnes() throws IOException {
+    void shippedFilesMatchGeneratedFiles() throws IOException {
         Map<Path, String> generated = generate();
         if ("write".equals(System.getProperty("scripts"))) {
             for (var file : generated.entrySet()) {
@@ -50,8 +50,8 @@ class ShippedScriptsTests {
         }
 
         Stream<Path> sources =
-                RELEASES.stream().flatMap(each -> each.addedScripts().stream()).map(TODAY::resolve);
-        assertThat(files(TODAY))
+                RELEASES.stream().flatMap(each -> each.addedScripts().stream()).map(CURRENT_SCRIPTS::resolve);
+        assertThat(files(CURRENT_SCRIPTS))
                 .as("Each feature script must be listed in RELEASES")
                 .containsExactlyInAnyOrderElementsOf(
                         Stream.concat(sources, generated.keySet().stream()).toList());
@@ -62,7 +62,7 @@ class ShippedScriptsTests {
 
     @ParameterizedTest
     @MethodSource("io.coordination.jdbc.ReleasedTablesTests#releases")
-    void theScriptsUpToAReleaseHaveItsTables(String release) throws IOException {
+    void scriptsUpToReleaseCreateItsTables(String release) throws IOException {
         int count = RELEASES.stream().map(Release::name).toList().indexOf(release) + 1;
         String scripts = RELEASES.stream()
                 .limit(count)
@@ -79,13 +79,13 @@ class ShippedScriptsTests {
 
     @ParameterizedTest
     @MethodSource("io.coordination.jdbc.ReleasedTablesTests#releases")
-    void aReleasedScriptNeverChanges(String release) throws IOException {
+    void releasedScriptsAreUnchanged(String release) throws IOException {
         try (FileSystem jar = jar(release)) {
             Path folder = jar.getPath(FOLDER);
             for (Path file : files(folder)) {
                 Path name = folder.relativize(file);
                 if (name.startsWith("releases")) {
-                    assertThat(read(TODAY.resolve(name.toString())))
+                    assertThat(read(CURRENT_SCRIPTS.resolve(name.toString())))
                             .as("%s. Flyway and Liquibase have stored its checksum. Add a new script instead", name)
                             .isEqualTo(read(file));
                 }
@@ -98,27 +98,27 @@ class ShippedScriptsTests {
         for (String database : DATABASES) {
             for (Release release : RELEASES) {
                 files.put(
-                        TODAY.resolve("releases/" + database + "/" + release.name() + ".sql"),
+                        CURRENT_SCRIPTS.resolve("releases/" + database + "/" + release.name() + ".sql"),
                         "-- Creates the tables that release " + release.name()
                                 + " of Coordination added, unless they exist.\n" + statements(release, database));
             }
             files.put(
-                    TODAY.resolve(database + "/R__coordination_tables.sql"),
+                    CURRENT_SCRIPTS.resolve(database + "/R__coordination_tables.sql"),
                     "-- Creates all tables of Coordination, unless they exist.\n"
                             + RELEASES.stream()
                                     .map(release -> statements(release, database))
                                     .collect(Collectors.joining()));
         }
-        files.put(TODAY.resolve("liquibase.yaml"), changelog());
+        files.put(CURRENT_SCRIPTS.resolve("liquibase.yaml"), changelog());
         return files;
     }
 
     private static String statements(Release release, String database) {
         String source = release.addedScripts().stream()
-                .map(script -> "\n" + read(TODAY.resolve(script)))
+                .map(script -> "\n" + read(CURRENT_SCRIPTS.resolve(script)))
                 .collect(Collectors.joining());
         boolean isMySql = database.equals("mysql") || database.equals("mariadb");
-        return FOR_MYSQL.matcher(source).replaceAll(isMySql ? " $1" : "");
+        return MYSQL_COMMENT.matcher(source).replaceAll(isMySql ? " $1" : "");
     }
 
     /** The logical path keeps the identity of a change set independent of how the application refers to this file. */
@@ -156,8 +156,8 @@ class ShippedScriptsTests {
     }
 
     private static List<Path> files(Path folder) throws IOException {
-        try (Stream<Path> all = Files.walk(folder)) {
-            return all.filter(file -> file.toString().matches(".*\\.(sql|yaml)"))
+        try (Stream<Path> paths = Files.walk(folder)) {
+            return paths.filter(file -> file.toString().matches(".*\\.(sql|yaml)"))
                     .toList();
         }
     }

@@ -17,17 +17,17 @@ import org.springframework.jdbc.datasource.DelegatingDataSource;
 /** Creates stores in real databases, each with its own table and with a clock that is read from a row. */
 final class StoppedClock {
 
-    private static final AtomicInteger NUMBERS = new AtomicInteger();
+    private static final AtomicInteger SEQUENCE = new AtomicInteger();
 
     private StoppedClock() {}
 
-    static StoreUnderTest in(RealDatabase database) {
-        return in(database, newTable(database.dataSource()));
+    static StoreUnderTest storeIn(RealDatabase database) {
+        return storeIn(database, newTable(database.dataSource()));
     }
 
-    static StoreUnderTest in(RealDatabase database, LockTable table) {
+    static StoreUnderTest storeIn(RealDatabase database, LockTable table) {
         DataSource pool = database.dataSource();
-        String clock = "clock_" + NUMBERS.incrementAndGet();
+        String clock = "clock_" + SEQUENCE.incrementAndGet();
         JdbcTemplate jdbc = new JdbcTemplate(pool);
         jdbc.execute("create table " + clock + " (micros bigint not null" + MySql.HIDDEN_KEY + ")");
         jdbc.update("insert into " + clock + " values (0)");
@@ -41,7 +41,7 @@ final class StoppedClock {
 
     /** Returns a data source whose statements use a different expression for the current time. */
     static DataSource withTime(DataSource pool, String now) {
-        String usual = Dialect.of(new JdbcTemplate(pool)).now();
+        String defaultNow = Dialect.of(new JdbcTemplate(pool)).now();
         return new DelegatingDataSource(pool) {
 
             @Override
@@ -50,7 +50,7 @@ final class StoppedClock {
                 return (Connection) Proxy.newProxyInstance(
                         Connection.class.getClassLoader(), new Class<?>[] {Connection.class}, (proxy, method, args) -> {
                             if (method.getName().equals("prepareStatement")) {
-                                args[0] = ((String) args[0]).replace(usual, now);
+                                args[0] = ((String) args[0]).replace(defaultNow, now);
                             }
                             try {
                                 return method.invoke(connection, args);
@@ -63,7 +63,7 @@ final class StoppedClock {
     }
 
     static LockTable newTable(DataSource dataSource) {
-        LockTable table = new LockTable("lock_" + NUMBERS.incrementAndGet());
+        LockTable table = new LockTable("lock_" + SEQUENCE.incrementAndGet());
         RealDatabase.run(dataSource, LockTable.SCRIPT, sql -> sql.replace(LockTable.DEFAULT_NAME, table.name()));
         return table;
     }

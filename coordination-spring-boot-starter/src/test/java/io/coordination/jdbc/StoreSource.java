@@ -30,10 +30,10 @@ public @interface StoreSource {
         @Override
         protected Stream<Arguments> provideArguments(
                 ParameterDeclarations parameters, ExtensionContext context, StoreSource source) {
-            Set<String> ofOtherRun = ServerProgram.areInUse() ? Set.of("H2", "MARIADB") : Set.of("MYSQL");
+            Set<String> excluded = ServerProgram.areInUse() ? Set.of("H2", "MARIADB") : Set.of("MYSQL");
             return Stream.of(source.value())
                     .map(row -> row.split(", "))
-                    .filter(row -> !ofOtherRun.contains(row[0]))
+                    .filter(row -> !excluded.contains(row[0]))
                     .map(row -> Arguments.of((Object[]) row));
         }
     }

@@ -14,7 +14,7 @@ class TableMailboxTests {
 
     @ParameterizedTest
     @StoreSource
-    void aBacklogIsReadInPartsAndHoldsUpNoOtherSender(RealDatabase kind) {
+    void largeBacklogDoesNotStarveOtherSenders(RealDatabase kind) {
         DataSource database = kind.dataSource();
         RealDatabase.run(database, MailboxTable.SCRIPT, sql -> sql);
         TableMailbox receiver = mailbox(database, "a");

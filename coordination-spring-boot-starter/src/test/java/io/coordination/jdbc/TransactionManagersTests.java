@@ -52,7 +52,7 @@ class TransactionManagersTests {
     enum Manager {
         JPA {
             @Override
-            PlatformTransactionManager begin(DataSource data) {
+            PlatformTransactionManager create(DataSource data) {
                 LocalContainerEntityManagerFactoryBean entities = new LocalContainerEntityManagerFactoryBean();
                 entities.setDataSource(data);
                 entities.setPackagesToScan(getClass().getPackageName());
@@ -75,7 +75,7 @@ class TransactionManagersTests {
             }
 
             @Override
-            PlatformTransactionManager begin(DataSource data) {
+            PlatformTransactionManager create(DataSource data) {
                 UserTransactionManager jta = new UserTransactionManager();
                 JtaTransactionManager manager = new JtaTransactionManager(jta, jta);
                 manager.addListener(new EndedTransactions());
@@ -87,7 +87,7 @@ class TransactionManagersTests {
             return RealDatabase.H2.dataSource();
         }
 
-        abstract PlatformTransactionManager begin(DataSource data);
+        abstract PlatformTransactionManager create(DataSource data);
     }
 
     private final String key = UUID.randomUUID().toString();
@@ -100,19 +100,19 @@ class TransactionManagersTests {
         RealDatabase.run(RealDatabase.H2.dataSource(), StateTable.SCRIPT, sql -> sql);
         data = manager.data();
         guard = new JdbcFencingGuard(data);
-        transaction = new TransactionTemplate(manager.begin(data));
+        transaction = new TransactionTemplate(manager.create(data));
     }
 
     @AfterEach
     void close() {
         managers.close();
-        if (data instanceof AtomikosDataSourceBean own) {
-            own.close();
+        if (data instanceof AtomikosDataSourceBean owned) {
+            owned.close();
         }
     }
 
     @Test
-    void whatIsWrittenInThemStaysOrGoesWithThem() {
+    void writesCommitAndRollBackWithTransaction() {
         transaction.executeWithoutResult(status -> {
             write();
             status.setRollbackOnly();
@@ -124,11 +124,11 @@ class TransactionManagersTests {
     }
 
     @Test
-    void aListenerThatRunsOnceCommitsItsWritesWithTheRecordOfHandling() {
+    void onceListenerCommitsWritesWithHandledRecord() {
         List<String> orders = DurableInstances.orders(6, 2);
         try (DurableInstances shop = new DurableInstances(RealDatabase.H2, data, transaction.getTransactionManager())) {
             shop.sell(
-                    shop.start("a", DurableInstances.once("shipping", message -> {
+                    shop.start("a", DurableInstances.oncePerApplicationSubscriber("shipping", message -> {
                         shop.ship(message.payload());
                         if (message.attempt() == 1) {
                             throw new IllegalStateException("The carrier is not responding.");
@@ -142,7 +142,7 @@ class TransactionManagersTests {
     }
 
     @Test
-    void afterThemTheGuardRefusesAndAStateIsCommittedAtOnce() {
+    void afterCommitGuardFailsAndStateAutoCommits() {
         transaction.executeWithoutResult(status ->
                 TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
                     @Override
@@ -158,13 +158,13 @@ class TransactionManagersTests {
     @EnumSource(
             value = Publishing.class,
             names = {"AFTER_COMMIT", "DURABLE"})
-    void messagesLeaveAfterTheirCommit(Publishing how) throws Exception {
+    void messagesAreSentAfterCommit(Publishing publishing) throws Exception {
         RealDatabase.run(RealDatabase.H2.dataSource(), OutboxTable.SCRIPT, sql -> sql);
         List<String> handled = new CopyOnWriteArrayList<>();
         try (DistributedLockManager locks = DistributedLockManager.inThisJvm();
                 CrossInstanceSynchronizer messages = new SynchronizerBuilder(
                                 new ProcessId("box-a", 1), new PlainPayloadCodec())
-                        .publishing(Map.of("sales", how), new SpringTransactions())
+                        .publishing(Map.of("sales", publishing), new SpringTransactions())
                         .outbox(new JdbcOutbox(data, new OutboxTable(OutboxTable.DEFAULT_NAME, key)), locks)
                         .build()) {
             messages.subscribe(Subscriber.of("sales", String.class, message -> handled.add(message.payload())));
@@ -183,14 +183,14 @@ class TransactionManagersTests {
     }
 
     @Test
-    void whatUndoesAnOperationInThemHasOneOfItsOwn() {
+    void operationRollbackRunsInSeparateTransaction() {
         try (AtomicOperationExecutor operations = new OperationExecutorBuilder()
                 .surroundings(new SpringTransactions())
                 .build()) {
             Operation<Boolean> charge = Operation.<Boolean>of("charge", context -> {
                         throw new IllegalStateException("declined");
                     })
-                    .withRollback(context -> transaction.executeWithoutResult(own -> write()));
+                    .withRollback(context -> transaction.executeWithoutResult(owned -> write()));
             assertThatIllegalStateException()
                     .isThrownBy(() -> transaction.executeWithoutResult(status -> {
                         try {

@@ -87,30 +87,30 @@ class TransactionalMessagesTests {
     }
 
     @Test
-    void aMessageLeavesWhenItsTransactionHasCommitted() {
+    void messageIsSentAfterCommit() {
         mayHandle.countDown();
-        StringBuilder found = new StringBuilder();
-        for (Place place : Place.values()) {
-            String name = place.name().toLowerCase(Locale.ROOT).replace('_', ' ');
-            found.append(String.format("%-36s%s%n", name, outcome(place)));
+        StringBuilder actual = new StringBuilder();
+        for (TransactionScenario scenario : TransactionScenario.values()) {
+            String name = scenario.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+            actual.append(String.format("%-36s%s%n", name, outcome(scenario)));
         }
-        assertThat(found.toString()).isEqualTo(EXPECTED);
+        assertThat(actual.toString()).isEqualTo(EXPECTED);
     }
 
-    private String outcome(Place place) {
+    private String outcome(TransactionScenario scenario) {
         AtomicReference<CompletableFuture<MessageId>> stage = new AtomicReference<>();
         published.clear();
-        boolean[] isAtOnce = new boolean[1];
-        place.call(
+        boolean[] isImmediate = new boolean[1];
+        scenario.call(
                 () -> {
-                    stage.set(publish(place.name()));
-                    isAtOnce[0] = !published.isEmpty();
+                    stage.set(publish(scenario.name()));
+                    isImmediate[0] = !published.isEmpty();
                 },
                 data,
                 other);
         try {
             stage.get().join();
-            return isAtOnce[0] ? "at once" : "after its end";
+            return isImmediate[0] ? "at once" : "after its end";
         } catch (CompletionException failure) {
             assertThat(published).isEmpty();
             assertThat(failure)
@@ -121,13 +121,13 @@ class TransactionalMessagesTests {
     }
 
     @Test
-    void aCommitDoesNotWaitForRoomAndWhatFollowsKeepsItsOrder() {
+    void commitDoesNotWaitForCapacityAndKeepsOrder() {
         List<String> words =
                 IntStream.range(0, 20).mapToObj(number -> "word " + number).toList();
 
-        Place.transaction(data)
+        TransactionScenario.transaction(data)
                 .executeWithoutResult(status -> words.subList(0, 15).forEach(this::publish));
-        Place.transaction(data)
+        TransactionScenario.transaction(data)
                 .executeWithoutResult(status -> words.subList(15, 19)
                         .forEach(word ->
                                 assertThat(messages.tryPublish(TOPIC, word)).isTrue()));
@@ -139,15 +139,15 @@ class TransactionalMessagesTests {
     }
 
     @Test
-    void moreThanThereIsRoomForIsRefusedBeforeTheCommit() {
+    void exceedingCapacityIsRefusedBeforeCommit() {
         byte[] half = new byte[MessageSettings.LARGEST_PAYLOAD / 2 - 1_000];
-        PublishOptions atOnce = PublishOptions.defaults().withWaitAtMost(Duration.ZERO);
+        PublishOptions noWait = PublishOptions.defaults().withWaitAtMost(Duration.ZERO);
 
-        Place.transaction(data).executeWithoutResult(status -> {
-            messages.publish(TOPIC, half, atOnce);
-            messages.publish(TOPIC, half, atOnce);
+        TransactionScenario.transaction(data).executeWithoutResult(status -> {
+            messages.publish(TOPIC, half, noWait);
+            messages.publish(TOPIC, half, noWait);
             assertThatExceptionOfType(MessageRefusedException.class)
-                    .isThrownBy(() -> messages.publish(TOPIC, half, atOnce))
+                    .isThrownBy(() -> messages.publish(TOPIC, half, noWait))
                     .withMessageContaining("Publish less in one transaction")
                     .extracting(MessageRefusedException::reason)
                     .isEqualTo(Reason.NO_ROOM);
@@ -155,12 +155,12 @@ class TransactionalMessagesTests {
             status.setRollbackOnly();
         });
 
-        Place.transaction(data).executeWithoutResult(status -> messages.publish(TOPIC, half, atOnce));
+        TransactionScenario.transaction(data).executeWithoutResult(status -> messages.publish(TOPIC, half, noWait));
     }
 
     @Test
-    void whatCannotBeWrittenIsRefusedBeforeTheCommit() {
-        Place.transaction(data)
+    void oversizedPayloadIsRefusedBeforeCommit() {
+        TransactionScenario.transaction(data)
                 .executeWithoutResult(status -> assertThatExceptionOfType(MessageRefusedException.class)
                         .isThrownBy(() -> messages.publish(TOPIC, new byte[MessageSettings.LARGEST_PAYLOAD + 1]))
                         .extracting(MessageRefusedException::reason)
@@ -168,14 +168,14 @@ class TransactionalMessagesTests {
     }
 
     @Test
-    void aThreadThatWaitsBeforeItsOwnCommitIsToldSo() {
+    void waitingBeforeOwnCommitFails() {
         mayHandle.countDown();
-        CompletableFuture<MessageId> stage = Place.transaction(data).execute(status -> {
-            CompletableFuture<MessageId> own = publish("too early");
-            assertThatIllegalStateException().isThrownBy(own::join).withMessageContaining("Wait after the commit");
+        CompletableFuture<MessageId> stage = TransactionScenario.transaction(data).execute(status -> {
+            CompletableFuture<MessageId> pending = publish("too early");
+            assertThatIllegalStateException().isThrownBy(pending::join).withMessageContaining("Wait after the commit");
             assertThatIllegalStateException()
-                    .isThrownBy(() -> own.thenApply(MessageId::number).get());
-            return own;
+                    .isThrownBy(() -> pending.thenApply(MessageId::number).get());
+            return pending;
         });
         assertThat(stage.join().sender()).isEqualTo(new ProcessId("box-a", 1));
     }

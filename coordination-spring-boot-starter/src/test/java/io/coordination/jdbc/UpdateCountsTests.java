@@ -45,18 +45,18 @@ class UpdateCountsTests {
     }
 
     @Test
-    void aHolderWritesTwiceUnderOneToken() {
+    void holderCanWriteTwiceWithSameToken() {
         JdbcFencingGuard guard = new JdbcFencingGuard(data);
         for (int i = 0; i < 2; i++) {
-            Place.transaction(data).executeWithoutResult(status -> guard.check(seat, new FencingToken(9)));
+            TransactionScenario.transaction(data).executeWithoutResult(status -> guard.check(seat, new FencingToken(9)));
         }
         assertThatThrownBy(() ->
-                        Place.transaction(data).executeWithoutResult(status -> guard.check(seat, new FencingToken(8))))
+                        TransactionScenario.transaction(data).executeWithoutResult(status -> guard.check(seat, new FencingToken(8))))
                 .isInstanceOf(StaleTokenException.class);
     }
 
     @Test
-    void aLeaseThatIsLongEnoughAlreadyIsHeldAllTheSame() throws SQLException {
+    void renewalSucceedsWhenNoRowChanges() throws SQLException {
         JdbcLeaseStore store = leases();
         store.acquire(request("a", 1, 1_000));
 
@@ -65,7 +65,7 @@ class UpdateCountsTests {
     }
 
     @Test
-    void onlyTheHolderPassesALeaseOn() throws Exception {
+    void onlyHolderCanReacquire() throws Exception {
         JdbcLeaseStore store = leases();
         store.acquire(request("a", 1, 100));
 
@@ -76,16 +76,16 @@ class UpdateCountsTests {
     }
 
     @Test
-    void aReleaseHandsOverAlsoAfterAWaiterGaveUpAndMayBeRepeated() throws Exception {
+    void repeatedReleaseHandsOverPastWithdrawnWaiter() throws Exception {
         JdbcLeaseStore store = leases();
         LeaseRequest holder = request("a", 1, 100);
-        LeaseRequest impatient = request("b", 2, 100);
+        LeaseRequest withdrawn = request("b", 2, 100);
         LeaseRequest next = request("c", 3, 100);
-        for (LeaseRequest request : List.of(holder, impatient, next)) {
+        for (LeaseRequest request : List.of(holder, withdrawn, next)) {
             store.acquire(request);
         }
 
-        for (LeaseRequest request : List.of(impatient, impatient, holder, holder)) {
+        for (LeaseRequest request : List.of(withdrawn, withdrawn, holder, holder)) {
             store.release(seat, request.ticket());
         }
 
@@ -94,7 +94,7 @@ class UpdateCountsTests {
     }
 
     @Test
-    void aStateIsReplacedOnlyByTheWriterThatKnowsItsStamp() {
+    void stateIsReplacedOnlyWithMatchingStamp() {
         RealDatabase.run(data, StateTable.SCRIPT, sql -> sql);
         JdbcStateStore states = new JdbcStateStore(data);
 
@@ -105,7 +105,7 @@ class UpdateCountsTests {
     }
 
     @Test
-    void theInboxTakesEachNumberOnce() throws Exception {
+    void inboxAcceptsEachNumberOnce() throws Exception {
         JdbcInbox inbox = new JdbcInbox(data, new JdbcTransactionManager(data), name);
         ProcessId sender = new ProcessId("b", 1);
 
@@ -120,7 +120,7 @@ class UpdateCountsTests {
     }
 
     @Test
-    void theCleanupRenewsAndDeletesARowOfTheInbox() throws Exception {
+    void cleanupRenewsAndDeletesInboxRow() throws Exception {
         JdbcInbox inbox = new JdbcInbox(data, new JdbcTransactionManager(data), name);
         inbox.handleOnce("board", new MessageId(new ProcessId("b", 1), 1), () -> {});
         InboxCleanup cleanup = new InboxCleanup(inbox, name, name, new ProcessId(name, 1), List::of);
@@ -128,13 +128,13 @@ class UpdateCountsTests {
         cleanup.keepOwnRows();
 
         LastUseRows uses = new LastUseRows(inbox.numbers().get(0), name, name);
-        uses.forEachOf(name, uses::delete);
+        uses.forEachOfReceiver(name, uses::delete);
 
         assertThat(inbox.senders()).isEmpty();
     }
 
     @Test
-    void aProcessThatRegistersAgainIsListedOnce() {
+    void reregisteredProcessIsListedOnce() {
         JdbcRegistry registry = new JdbcRegistry(data, StoppedClock.newTable(data), "shop", Duration.ofSeconds(30));
         for (int i = 0; i < 2; i++) {
             registry.put("1a", new ProcessId("a", 1), "", Duration.ofMinutes(1));

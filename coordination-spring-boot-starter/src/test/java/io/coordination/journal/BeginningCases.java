@@ -21,7 +21,7 @@ abstract class BeginningCases extends Scenario {
 
     @ParameterizedTest
     @ValueSource(strings = {"owner before begin", "owner after begin"})
-    void noBodyRunsWithoutAConfirmedIntent(String point) {
+    void bodyDoesNotRunWithoutConfirmedIntent(String point) {
         script.once(point, Script::fail);
 
         assertFails(Reason.JOURNAL_UNAVAILABLE, () -> owner.shop.charge(order));
@@ -33,7 +33,7 @@ abstract class BeginningCases extends Scenario {
     }
 
     @Test
-    void aCrashBeforeTheBodyIsUndone() {
+    void crashBeforeBodyIsRolledBack() {
         pauseAt("owner after begin", () -> owner.shop.charge(order));
 
         assertThat(awaitRecovery()).extracting(Undo::node, Undo::order).containsExactly(tuple("survivor", order));
@@ -41,7 +41,7 @@ abstract class BeginningCases extends Scenario {
     }
 
     @OnEachDatabase
-    void aCrashInTheBodyIsUndoneWithoutAResult(Database database) {
+    void crashInBodyIsRolledBackWithoutResult(Database database) {
         use(database);
         pauseAt("owner charges", () -> owner.shop.charge(order));
 
@@ -56,7 +56,7 @@ abstract class BeginningCases extends Scenario {
     }
 
     @Test
-    void theRollbackAfterACrashGetsTheArgumentsAsTheyWereBeforeTheBody() {
+    void rollbackAfterCrashGetsOriginalArguments() {
         Order changing = new Order(order.id(), new ArrayList<>(order.seats()));
         script.once("owner charges", changing.seats()::clear);
 
@@ -66,7 +66,7 @@ abstract class BeginningCases extends Scenario {
     }
 
     @Test
-    void tooLargeArgumentsAreRefusedBeforeTheBody() {
+    void oversizedArgumentsAreRefusedBeforeBody() {
         Order large = new Order(order.id(), List.of("x".repeat(70_000)));
 
         assertFails(Reason.NOT_STORABLE, () -> owner.shop.charge(large));
@@ -76,15 +76,15 @@ abstract class BeginningCases extends Scenario {
     }
 
     @Test
-    void operationsBeginAndAreUndoneWhileTheirCallersHoldAllConnections() {
+    void operationsWorkWhileCallersHoldAllConnections() {
         Gate inTransaction = script.holdAll("caller has a connection");
         script.once("owner charges", Script::fail);
         List<Order> orders =
                 Stream.generate(Scenario::newOrder).limit(Instance.POOL_SIZE).toList();
         Gate beforeCommit = script.holdAll("owner completes");
-        orders.forEach(each -> async(() -> owner.transaction().execute(status -> {
+        orders.forEach(nextOrder -> async(() -> owner.transaction().execute(status -> {
             script.reach("caller has a connection");
-            return owner.shop.charge(each);
+            return owner.shop.charge(nextOrder);
         })));
         Cluster.await(() -> script.count("caller has a connection") == orders.size());
 
@@ -94,27 +94,27 @@ abstract class BeginningCases extends Scenario {
 
         cluster.awaitAllClosed();
         assertThat(script.undos).hasSize(1);
-        assertThat(orders).allMatch(each -> tickets(each) + undos(each).size() == 1);
+        assertThat(orders).allMatch(nextOrder -> tickets(nextOrder) + undos(nextOrder).size() == 1);
     }
 
     @OnEachDatabase
-    void ofTwoInstancesThatInsertOneIdOnlyOneRunsTheBody(Database database) {
+    void onlyOneInstanceRunsBodyForSameId(Database database) {
         use(database);
         List<Order> orders = Stream.generate(Scenario::newOrder).limit(20).toList();
         List<Gate> gates = List.of(script.holdAll("owner before begin"), script.holdAll("survivor before begin"));
-        var here = orders.stream()
-                .map(each -> async(() -> owner.shop.chargeOrJoin(each)))
+        var ownerCalls = orders.stream()
+                .map(nextOrder -> async(() -> owner.shop.chargeOrJoin(nextOrder)))
                 .toList();
-        var there = orders.stream()
-                .map(each -> async(() -> survivor.shop.chargeOrJoin(each)))
+        var survivorCalls = orders.stream()
+                .map(nextOrder -> async(() -> survivor.shop.chargeOrJoin(nextOrder)))
                 .toList();
         Cluster.await(
                 () -> script.count("owner before begin") + script.count("survivor before begin") == 2 * orders.size());
 
         gates.forEach(Gate::open);
 
-        assertThat(here.stream().map(Scenario::resultOf).toList())
-                .isEqualTo(there.stream().map(Scenario::resultOf).toList());
+        assertThat(ownerCalls.stream().map(Scenario::resultOf).toList())
+                .isEqualTo(survivorCalls.stream().map(Scenario::resultOf).toList());
         assertThat(script.count("owner charges") + script.count("survivor charges"))
                 .isEqualTo(orders.size());
         cluster.awaitAllClosed();
@@ -122,11 +122,11 @@ abstract class BeginningCases extends Scenario {
     }
 
     @OnEachDatabase
-    void oddCharactersReachTheRollbackAndItsLockUnchanged(Database database) {
+    void specialCharactersReachRollbackUnchanged(Database database) {
         use(database);
-        String odd = "Ä 😀 '\" \\u0041 \\ %_ ? $1 ";
-        Order locked = new Order(odd + "\n", List.of(odd));
-        Order identified = new Order(odd, List.of(odd + "\0\t\n", ""));
+        String special = "Ä 😀 '\" \\u0041 \\ %_ ? $1 ";
+        Order locked = new Order(special + "\n", List.of(special));
+        Order identified = new Order(special, List.of(special + "\0\t\n", ""));
         holdAt("owner charges", () -> owner.shop.chargeUnderLock(locked));
         pauseAt("owner charges", () -> owner.shop.charge(identified));
 
@@ -134,9 +134,9 @@ abstract class BeginningCases extends Scenario {
 
         assertThat(undos(identified))
                 .extracting(Undo::order, undo -> undo.context().id())
-                .containsExactly(tuple(identified, "charge:" + odd));
+                .containsExactly(tuple(identified, "charge:" + special));
         assertThat(undos(locked))
                 .extracting(Undo::order, undo -> undo.context().lease().resource())
-                .containsExactly(tuple(locked, Resource.of("seat", odd)));
+                .containsExactly(tuple(locked, Resource.of("seat", special)));
     }
 }

@@ -144,7 +144,7 @@ final class Cluster {
 
     /** Clears all faults, and checks that the instances then clean up completely. */
     void reset(Collection<CompletableFuture<?>> calls) {
-        script.end();
+        script.releaseAll();
         try {
             shared().forEach(Instance::resume);
             survivor.startScans();
@@ -162,7 +162,7 @@ final class Cluster {
         } finally {
             // Keep one failure from affecting the following tests
             Stream.of("", "_end", "_lock").forEach(table -> jdbc.update("delete from coordination_operation" + table));
-            script.forget();
+            script.clearHistory();
         }
     }
 }

@@ -20,11 +20,11 @@ abstract class DeploymentCases extends Scenario {
     /** The order type of another application version. */
     record NumberedOrder(long id) {}
 
-    private <A> DurableOperationBuilder<A, Receipt> define(Instance instance, String as, Class<A> argumentType) {
+    private <A> DurableOperationBuilder<A, Receipt> define(Instance instance, String operationName, Class<A> argumentType) {
         return instance.durable
-                .define(as, argumentType, Receipt.class)
+                .define(operationName, argumentType, Receipt.class)
                 .rollback((argument, context) ->
-                        script.undos.add(new Undo(instance.node, as, (Order) argument, context)));
+                        script.undos.add(new Undo(instance.node, operationName, (Order) argument, context)));
     }
 
     private Receipt call(Instance instance, DurableOperation<Order, Receipt> operation) throws InterruptedException {
@@ -36,15 +36,15 @@ abstract class DeploymentCases extends Scenario {
                 .withId(order.id()));
     }
 
-    private void crashInTheOldVersion() {
+    private void crashInOldVersion() {
         DurableOperation<Order, Receipt> old = define(owner, name, Order.class).register();
         pauseAt("owner charges", () -> call(owner, old));
     }
 
     @OnEachDatabase
-    void anUnknownOperationIsReportedAndKeptUntilAVersionListsItsName(Database database) {
+    void unknownOperationIsKeptUntilItsNameIsRegistered(Database database) {
         use(database);
-        crashInTheOldVersion();
+        crashInOldVersion();
 
         assertThat(awaitStuck(StuckOperation::isUnknown).problem()).contains(name, "formerNames");
         cluster.pollUntil(() -> survivor.durable.status().unknown() == 1);
@@ -59,11 +59,11 @@ abstract class DeploymentCases extends Scenario {
     }
 
     @Test
-    void unreadableArgumentsAreLeftForAnInstanceThatCanReadThem() {
+    void unreadableArgumentsAreLeftForAnotherInstance() {
         Instance third = cluster.third();
         define(survivor, name, NumberedOrder.class).register();
         define(third, name, Order.class).register();
-        crashInTheOldVersion();
+        crashInOldVersion();
         assertThat(awaitStuck(StuckOperation::isUnknown).problem())
                 .contains("do not fit")
                 .doesNotContain("seat-");
@@ -74,7 +74,7 @@ abstract class DeploymentCases extends Scenario {
     }
 
     @Test
-    void aRenamedOperationGetsTheResultThatWasStoredUnderItsFormerName() throws InterruptedException {
+    void renamedOperationGetsResultStoredUnderFormerName() throws InterruptedException {
         Receipt receipt = call(owner, define(owner, name, Order.class).register());
 
         assertThat(call(
@@ -86,7 +86,7 @@ abstract class DeploymentCases extends Scenario {
     }
 
     @Test
-    void aStoredResultThatNoLongerFitsFailsTheCallWithoutRunningIt() throws InterruptedException {
+    void incompatibleStoredResultFailsCallWithoutRunning() throws InterruptedException {
         call(owner, define(owner, name, Order.class).register());
         DurableOperation<Order, Long> changed =
                 survivor.durable.define(name, Order.class, Long.class).register();

@@ -17,21 +17,21 @@ abstract class IdempotencyCases extends Scenario {
     private final Order otherSeats = new Order(order.id(), List.of("other"));
 
     @OnEachDatabase
-    void aSecondCallOnAnyInstanceGetsTheStoredResult(Database database) {
+    void secondCallOnAnyInstanceGetsStoredResult(Database database) {
         use(database);
-        Order odd = new Order(order.id(), List.of("Ä 😀 '\" \\u0041 \0"));
-        Receipt receipt = owner.shop.charge(odd);
+        Order special = new Order(order.id(), List.of("Ä 😀 '\" \\u0041 \0"));
+        Receipt receipt = owner.shop.charge(special);
 
-        assertThat(owner.shop.charge(odd)).isEqualTo(receipt);
-        assertThat(survivor.shop.charge(odd)).isEqualTo(receipt);
+        assertThat(owner.shop.charge(special)).isEqualTo(receipt);
+        assertThat(survivor.shop.charge(special)).isEqualTo(receipt);
         assertThat(finalUndos()).isEmpty();
-        assertThat(survivor.transaction().<Receipt>execute(status -> survivor.shop.charge(odd)))
+        assertThat(survivor.transaction().<Receipt>execute(status -> survivor.shop.charge(special)))
                 .isEqualTo(receipt);
         assertThat(tickets(order)).isOne();
     }
 
     @OnEachDatabase
-    void idsThatLookAlikeAreDifferent(Database database) {
+    void similarIdsAreDistinct(Database database) {
         use(database);
         List<String> ids = List.of("a", "A", "a ", "ä", "\\u00e4", "😀", "😁");
 
@@ -43,9 +43,9 @@ abstract class IdempotencyCases extends Scenario {
     }
 
     @OnEachDatabase
-    void aConcurrentCallIsRejected(Database database) {
+    void concurrentCallIsRejected(Database database) {
         use(database);
-        Held<Receipt> first =
+        BlockedCall<Receipt> first =
                 holdAt("owner completes", () -> owner.transaction().execute(status -> owner.shop.charge(order)));
 
         for (Instance instance : List.of(owner, survivor)) {
@@ -62,8 +62,8 @@ abstract class IdempotencyCases extends Scenario {
     }
 
     @Test
-    void aConcurrentCallJoins() {
-        Held<Receipt> first = holdAt("owner charges", () -> owner.shop.chargeOrJoin(order));
+    void concurrentCallJoins() {
+        BlockedCall<Receipt> first = holdAt("owner charges", () -> owner.shop.chargeOrJoin(order));
         CompletableFuture<Receipt> second = joinOnSurvivor();
 
         assertThat(first.finish()).isEqualTo(resultOf(second));
@@ -71,7 +71,7 @@ abstract class IdempotencyCases extends Scenario {
     }
 
     @Test
-    void aJoinedCallRunsAfterTheUndoIfTheFirstOneCrashes() {
+    void joinedCallRunsAfterCrashedCallIsRolledBack() {
         survivor.stopScans();
         holdAt("owner charges", () -> owner.shop.chargeOrJoin(order));
         CompletableFuture<Receipt> second = joinOnSurvivor();
@@ -90,8 +90,8 @@ abstract class IdempotencyCases extends Scenario {
     }
 
     @Test
-    void otherArgumentsAreRefusedDuringAndAfterTheFirstCall() {
-        Held<Receipt> first = holdAt("owner charges", () -> owner.shop.chargeOrJoin(order));
+    void differentArgumentsAreRefusedForSameId() {
+        BlockedCall<Receipt> first = holdAt("owner charges", () -> owner.shop.chargeOrJoin(order));
         assertFails(Reason.OTHER_ARGUMENTS, () -> survivor.shop.chargeOrJoin(otherSeats));
         assertThatThrownBy(() -> owner.shop.chargeOrJoin(otherSeats))
                 .isInstanceOfAny(DurableOperationException.class, OperationRejectedException.class);
@@ -105,7 +105,7 @@ abstract class IdempotencyCases extends Scenario {
     }
 
     @Test
-    void afterAFailureTheIdIsFreeAtOnceForAnyArguments() {
+    void idIsReusableImmediatelyAfterFailure() {
         script.once("owner charges", Script::fail);
         assertThatThrownBy(() -> owner.shop.charge(order)).hasMessage("Failed on purpose");
 
@@ -118,7 +118,7 @@ abstract class IdempotencyCases extends Scenario {
     }
 
     @OnEachDatabase
-    void theResultIsKeptWithoutTheArgumentsUntilTheEndOfTheRetention(Database database) {
+    void resultIsRetainedWithoutArgumentsUntilExpiry(Database database) {
         use(database);
         Receipt receipt = owner.shop.charge(order);
         cluster.awaitAllClosed();

@@ -72,9 +72,9 @@ final class Instance implements AutoCloseable {
                         "coordination.operations.durable.recovery-concurrency=" + RECOVERY_CONCURRENCY,
                         "coordination.operations.durable.retry-backoff=1h",
                         "coordination.operations.durable.maximum-retry-backoff=3h")
-                .initializers((GenericApplicationContext starting) -> {
-                    addBeans(starting);
-                    beans.accept(starting);
+                .initializers((GenericApplicationContext applicationContext) -> {
+                    addBeans(applicationContext);
+                    beans.accept(applicationContext);
                 })
                 .run(settings);
         shop = bean(Shop.class);
@@ -83,26 +83,26 @@ final class Instance implements AutoCloseable {
         operations = bean(AtomicOperationExecutor.class);
     }
 
-    private void addBeans(GenericApplicationContext starting) {
+    private void addBeans(GenericApplicationContext applicationContext) {
         TimeSource real = new SystemTimeSource();
         // Only the wall clock jumps, as on a machine that was suspended
-        starting.registerBean(
+        applicationContext.registerBean(
                 TimeSource.class, () -> () -> new Moment(real.nanos(), real.micros() + microsAhead.get()));
-        starting.registerBean(Script.class, () -> cluster.script);
-        starting.getBeanFactory().addBeanPostProcessor(new BeanPostProcessor() {
+        applicationContext.registerBean(Script.class, () -> cluster.script);
+        applicationContext.getBeanFactory().addBeanPostProcessor(new BeanPostProcessor() {
             @Override
             public Object postProcessAfterInitialization(Object bean, String name) {
                 return bean instanceof Journal journal
                         ? Proxy.newProxyInstance(
                                 getClass().getClassLoader(),
                                 new Class<?>[] {Journal.class},
-                                (proxy, method, arguments) -> passOn(journal, method, arguments))
+                                (proxy, method, arguments) -> invokeJournal(journal, method, arguments))
                         : bean;
             }
         });
     }
 
-    private Object passOn(Journal journal, Method method, Object[] arguments) throws Throwable {
+    private Object invokeJournal(Journal journal, Method method, Object[] arguments) throws Throwable {
         if (method.getName().equals("renew")) {
             ownerId = (String) arguments[0];
         } else if (method.getName().equals("due") && !isScanning) {
@@ -113,8 +113,8 @@ final class Instance implements AutoCloseable {
             Object result = method.invoke(journal, arguments);
             cluster.script.reach(node + " after " + method.getName());
             return result;
-        } catch (InvocationTargetException failed) {
-            throw failed.getCause();
+        } catch (InvocationTargetException wrapper) {
+            throw wrapper.getCause();
         }
     }
 
@@ -152,7 +152,7 @@ final class Instance implements AutoCloseable {
      */
     void pause() {
         wire.silence(true, true);
-        passAMinute();
+        advanceOneMinute();
     }
 
     /**
@@ -172,7 +172,7 @@ final class Instance implements AutoCloseable {
      */
     void kill() {
         disconnect();
-        passAMinute();
+        advanceOneMinute();
     }
 
     void disconnect() {
@@ -180,7 +180,7 @@ final class Instance implements AutoCloseable {
         wire.cut();
     }
 
-    private void passAMinute() {
+    private void advanceOneMinute() {
         microsAhead.addAndGet(MINUTE_IN_MICROS);
         endLeasesInDatabase();
     }

@@ -54,7 +54,7 @@ abstract class LockCases extends Scenario {
         switch (holder) {
             case ANNOTATION -> survivor.shop.work(order.seats());
             case SEVERAL_KEYS -> survivor.shop.work(List.of("a", seat.key(), "z"));
-            case MONO -> survivor.shop.workLater(order.seats()).block(Script.TIMEOUT);
+            case MONO -> survivor.shop.workReactively(order.seats()).block(Script.TIMEOUT);
             case RUN -> survivor.locks.run(seat, lease -> script.reach("survivor works"));
             case TRY_ACQUIRE ->
                 work.accept(survivor.locks.tryAcquire(seat, options).orElseThrow());
@@ -66,12 +66,12 @@ abstract class LockCases extends Scenario {
         }
     }
 
-    private void crashUnderLock(Order locking) {
+    private void crashUnderLock(Order lockingOrder) {
         survivor.stopScans();
-        pauseAt("owner charges", () -> owner.shop.chargeUnderLock(locking));
+        pauseAt("owner charges", () -> owner.shop.chargeUnderLock(lockingOrder));
     }
 
-    private void assertUndoneBeforeTheWork() {
+    private void assertRolledBackBeforeWork() {
         assertThat(script.reached())
                 .filteredOn(point -> point.endsWith(" refunds") || point.endsWith(" works"))
                 .containsExactly("survivor refunds", "survivor works");
@@ -79,48 +79,48 @@ abstract class LockCases extends Scenario {
 
     @ParameterizedTest
     @EnumSource
-    void eachKindOfHolderUndoesTheOpenOperationFirst(Holder holder) throws InterruptedException {
+    void everyKindOfHolderRollsBackOpenOperationFirst(Holder holder) throws InterruptedException {
         crashUnderLock(order);
 
         work(holder);
 
-        assertUndoneBeforeTheWork();
+        assertRolledBackBeforeWork();
         assertThat(undos(order).get(0).context().lease().resource()).isEqualTo(seat);
     }
 
     @OnEachDatabase
-    void theHolderOfOneOfSeveralLocksUndoesTheOperationUnderAllOfThem(Database database) {
+    void rollbackAcquiresAllLocksOfTheOperation(Database database) {
         use(database);
         crashUnderLock(new Order(order.id(), List.of("a" + seat.key(), seat.key())));
-        Held<Object> next = holdAt("survivor refunds", Executors.callable(() -> survivor.shop.work(order.seats())));
+        BlockedCall<Object> next = holdAt("survivor refunds", Executors.callable(() -> survivor.shop.work(order.seats())));
 
         assertThat(cluster.count("coordination_lock where owner like 'survivor%'"))
                 .isEqualTo(2);
         next.finish();
 
-        assertUndoneBeforeTheWork();
+        assertRolledBackBeforeWork();
     }
 
     @Test
-    void aLockAroundTheOperationCountsToo() throws InterruptedException {
-        Resource around = Resource.of("around", order.id());
+    void enclosingLockAlsoTriggersRollback() throws InterruptedException {
+        Resource enclosing = Resource.of("around", order.id());
         survivor.stopScans();
         holdAt(
                 "owner charges",
-                () -> owner.locks.call(around, LockOptions.defaults(), lease -> owner.shop.charge(order)));
+                () -> owner.locks.call(enclosing, LockOptions.defaults(), lease -> owner.shop.charge(order)));
         // No annotation names this lock, so the survivor discovers it by polling. It polls many times before a lease
         // expires.
-        int surveys = script.count("survivor before survey");
-        Cluster.await(() -> script.count("survivor before survey") >= surveys + 2);
+        int pollCount = script.count("survivor before survey");
+        Cluster.await(() -> script.count("survivor before survey") >= pollCount + 2);
         owner.pause();
 
-        survivor.locks.run(around, lease -> script.reach("survivor works"));
+        survivor.locks.run(enclosing, lease -> script.reach("survivor works"));
 
-        assertUndoneBeforeTheWork();
+        assertRolledBackBeforeWork();
     }
 
     @Test
-    void theLockOfAFinishedStepProtectsTheWholeSaga() {
+    void lockOfFinishedStepProtectsWholeSaga() {
         survivor.stopScans();
         script.once("owner runs steps", () -> {
             owner.shop.chargeUnderLock(order);
@@ -135,7 +135,7 @@ abstract class LockCases extends Scenario {
     }
 
     @OnEachDatabase
-    void theNextHolderDoesNotUndoASuccess(Database database) {
+    void nextHolderDoesNotRollBackSuccess(Database database) {
         use(database);
         survivor.stopScans();
         pauseAt("owner has committed", () -> owner.shop.chargeUnderLock(order));
@@ -147,7 +147,7 @@ abstract class LockCases extends Scenario {
     }
 
     @Test
-    void theRollbackHasNeitherTheTransactionNorTheThreadLocalsOfTheNextHolder() {
+    void rollbackIsIsolatedFromNextHoldersContext() {
         ThreadLocal<String> tenant = ThreadLocal.withInitial(() -> "none");
         script.once(
                 "survivor refunds",
@@ -166,19 +166,19 @@ abstract class LockCases extends Scenario {
     }
 
     @Test
-    void aLivingOwnerThatLosesItsLockCannotCommitAfterTheNextHolder() {
-        Held<Receipt> call = holdAt("owner charges", () -> owner.shop.chargeUnderLock(order));
+    void ownerThatLostItsLockCannotCommit() {
+        BlockedCall<Receipt> call = holdAt("owner charges", () -> owner.shop.chargeUnderLock(order));
         cluster.jdbc.update("update coordination_lock set lease_until = 0, owner = '' where lock_key = ?", seat.key());
 
         survivor.shop.work(order.seats());
 
-        assertUndoneBeforeTheWork();
+        assertRolledBackBeforeWork();
         assertThatThrownBy(call::finish).isInstanceOfAny(DurableOperationException.class, LeaseLostException.class);
         assertThat(tickets(order)).isZero();
     }
 
     @Test
-    void theLockIsRefusedWhileTheRollbackIsStuck() throws InterruptedException {
+    void lockIsRefusedWhileRollbackIsStuck() throws InterruptedException {
         script.once("survivor refunds", Script::fail);
         crashUnderLock(order);
 
@@ -189,24 +189,24 @@ abstract class LockCases extends Scenario {
         assertThat(survivor.durable.resolve(awaitStuck(stuck -> true).id())).isTrue();
         work(Holder.ANNOTATION);
 
-        assertUndoneBeforeTheWork();
+        assertRolledBackBeforeWork();
     }
 
     @Test
-    void theNextHolderOfAPermitUndoesTheOpenOperationFirst() {
+    void nextPermitHolderRollsBackOpenOperationFirst() {
         survivor.stopScans();
         script.holdAll("owner charges");
-        Stream.of(1, 2).forEach(permit -> async(Executors.callable(() -> owner.shop.payAtATerminal(order))));
+        Stream.of(1, 2).forEach(permit -> async(Executors.callable(() -> owner.shop.payAtTerminal(order))));
         Cluster.await(() -> script.count("owner charges") == 2);
         owner.pause();
 
-        survivor.shop.payAtATerminal(order);
+        survivor.shop.payAtTerminal(order);
 
         assertThat(script.reached()).containsSubsequence("survivor refunds", "survivor charges");
     }
 
     @Test
-    void withOneSlotTheRollbackMayCallAnOperationWhileTheNextHolderHasThatSlot() {
+    void rollbackCanCallOperationWhileHolderHasTheOnlySlot() {
         Instance third = cluster.third();
         script.once("third refunds", () -> third.shop.ship(order));
         crashUnderLock(order);
@@ -217,16 +217,16 @@ abstract class LockCases extends Scenario {
     }
 
     @Test
-    void anInstanceThatHasJustStartedUndoesAnOperationUnderALockThatNoAnnotationNames() throws InterruptedException {
-        Resource around = Resource.of("unnamed", order.id());
+    void newInstanceRollsBackOperationUnderProgrammaticLock() throws InterruptedException {
+        Resource enclosing = Resource.of("unnamed", order.id());
         survivor.stopScans();
         pauseAt(
                 "owner charges",
-                () -> owner.locks.call(around, LockOptions.defaults(), lease -> owner.shop.charge(order)));
+                () -> owner.locks.call(enclosing, LockOptions.defaults(), lease -> owner.shop.charge(order)));
         Gate survey = script.holdAll("new before survey");
 
         try (Instance started = cluster.start("new", beans -> {})) {
-            started.locks.run(around, lease -> script.reach("new works"));
+            started.locks.run(enclosing, lease -> script.reach("new works"));
             survey.open();
         }
 
@@ -234,7 +234,7 @@ abstract class LockCases extends Scenario {
     }
 
     @Test
-    void waitersThatHoldAllConnectionsAreRefusedSoThatTheRollbackGetsOne() {
+    void waitersAreRefusedToFreeConnectionForRollback() {
         crashUnderLock(order);
         Gate inTransaction = script.holdAll("caller has a connection");
         Callable<Object> caller = () -> survivor.transaction().execute(status -> {
@@ -258,11 +258,11 @@ abstract class LockCases extends Scenario {
 
     /** This test does not advance any clock; the leases expire in real time. */
     @Test
-    void withLocksInRedisTheNextHolderUndoesTheOpenOperationFirst() {
+    void nextRedisLockHolderRollsBackOpenOperationFirst() {
         int redis = RealRedis.connections().getPort();
         try (Wire toRedis = new Wire(0, redis);
                 Instance dying = withRedis("dying", toRedis.port())) {
-            Held<Receipt> call = holdAt("dying charges", () -> dying.shop.chargeUnderLock(order));
+            BlockedCall<Receipt> call = holdAt("dying charges", () -> dying.shop.chargeUnderLock(order));
             survivor.stopScans();
             owner.stopScans();
             toRedis.silence(true, true);

@@ -16,9 +16,9 @@ import org.springframework.jdbc.core.JdbcTemplate;
 abstract class PausedOwnerCases extends Scenario {
 
     @OnEachDatabase
-    void itCannotCommitAfterTheTakeoverAndIsUndoneOnceMore(Database database) {
+    void ownerCannotCommitAfterTakeover(Database database) {
         use(database);
-        Held<Receipt> call = holdAt("owner charges", () -> owner.shop.charge(order));
+        BlockedCall<Receipt> call = holdAt("owner charges", () -> owner.shop.charge(order));
         owner.pauseUnnoticed();
         String attemptId = awaitRecovery().get(0).context().attemptId();
         owner.resume();
@@ -30,9 +30,9 @@ abstract class PausedOwnerCases extends Scenario {
     }
 
     @OnEachDatabase
-    void itCannotSucceedWithoutATransactionEither(Database database) {
+    void ownerWithoutTransactionCannotSucceedAfterTakeover(Database database) {
         use(database);
-        Held<Receipt> call = holdAt("owner charges", () -> owner.shop.pay(order));
+        BlockedCall<Receipt> call = holdAt("owner charges", () -> owner.shop.pay(order));
         owner.pauseUnnoticed();
         awaitRecovery();
         owner.resume();
@@ -43,8 +43,8 @@ abstract class PausedOwnerCases extends Scenario {
     }
 
     @Test
-    void itsCallerCannotCommitByCatchingTheRefusal() {
-        Held<Object> call = holdAt(
+    void callerCannotCommitByCatchingTheRefusal() {
+        BlockedCall<Object> call = holdAt(
                 "owner charges",
                 () -> owner.transaction().execute(status -> {
                     owner.bean(JdbcTemplate.class).update("insert into ticket values (?)", order.id());
@@ -61,9 +61,9 @@ abstract class PausedOwnerCases extends Scenario {
     }
 
     @OnEachDatabase
-    void itsOpenVerdictDelaysNoOtherRollbackAndMayStillBeCommitted(Database database) {
+    void openVerdictDoesNotDelayOtherRollbacks(Database database) {
         use(database);
-        Held<Receipt> call = holdAt("owner completes", this::chargeInCallersTransaction);
+        BlockedCall<Receipt> call = holdAt("owner completes", this::chargeInCallersTransaction);
         Order other = newOrder();
         pauseAt("owner charges", () -> owner.shop.pay(other));
 
@@ -79,7 +79,7 @@ abstract class PausedOwnerCases extends Scenario {
     }
 
     @Test
-    void itsOpenVerdictCannotBeResolvedAndIsUndoneWhenItsConnectionEnds() {
+    void openVerdictIsRolledBackWhenItsConnectionEnds() {
         pauseAt("owner completes", this::chargeInCallersTransaction);
         StuckOperation blocked = awaitStuck(stuck -> true);
         assertThat(survivor.durable.resolve(blocked.id())).isFalse();
@@ -100,7 +100,7 @@ abstract class PausedOwnerCases extends Scenario {
     }
 
     @Test
-    void itsCommitFailsIfItWasUnderWayDuringTheTakeover() {
+    void commitInFlightDuringTakeoverFails() {
         script.once("owner completes", owner::pauseUnnoticed);
         CompletableFuture<Receipt> call = async(() -> owner.shop.charge(order));
         cluster.pollUntil(() -> !undos(order).isEmpty());
@@ -112,8 +112,8 @@ abstract class PausedOwnerCases extends Scenario {
     }
 
     @Test
-    void itsLateRollbackHasItsOwnAttemptIdAndLeavesTheNextAttemptAlone() {
-        Held<Receipt> first = pauseAt("owner charges", () -> owner.shop.charge(order));
+    void lateRollbackDoesNotAffectNextAttempt() {
+        BlockedCall<Receipt> first = pauseAt("owner charges", () -> owner.shop.charge(order));
         String undone = awaitRecovery().get(0).context().attemptId();
         Receipt second = survivor.shop.charge(order);
         owner.resume();
@@ -126,8 +126,8 @@ abstract class PausedOwnerCases extends Scenario {
     }
 
     @Test
-    void itsLateRollbackIsLeftOutIfItCannotTellTheAttemptsApart() {
-        Held<Receipt> first = pauseAt("owner charges", () -> owner.shop.pay(order));
+    void lateRollbackIsSkippedIfAttemptsAreIndistinguishable() {
+        BlockedCall<Receipt> first = pauseAt("owner charges", () -> owner.shop.pay(order));
         awaitRecovery();
         Receipt second = survivor.shop.pay(order);
         owner.resume();
@@ -139,8 +139,8 @@ abstract class PausedOwnerCases extends Scenario {
     }
 
     @Test
-    void itCannotBeginAnotherStep() {
-        Held<Object> saga = pauseBetweenTwoSteps();
+    void ownerCannotBeginAnotherStepAfterTakeover() {
+        BlockedCall<Object> saga = pauseBetweenTwoSteps();
         awaitRecovery();
         owner.resume();
 
@@ -151,9 +151,9 @@ abstract class PausedOwnerCases extends Scenario {
     }
 
     @OnEachDatabase
-    void aStepThatItWritesTooLateIsDeletedIfItDiesThen(Database database) {
+    void stepWrittenAfterTakeoverIsCleanedUp(Database database) {
         use(database);
-        Held<Object> saga = pauseBetweenTwoSteps();
+        BlockedCall<Object> saga = pauseBetweenTwoSteps();
         awaitRecovery();
         Gate written = script.hold("owner after begin");
         owner.resume();
@@ -167,9 +167,9 @@ abstract class PausedOwnerCases extends Scenario {
     }
 
     @Test
-    void aStepThatItBeginsJustBeforeTheVerdictIsUndoneToo() {
+    void stepBegunJustBeforeVerdictIsRolledBack() {
         Gate verdict = script.hold("survivor before end");
-        Held<Object> saga = pauseBetweenTwoSteps();
+        BlockedCall<Object> saga = pauseBetweenTwoSteps();
         cluster.pollUntil(verdict::isReached);
         Gate step = script.hold("owner charges");
         owner.resume();
@@ -181,7 +181,7 @@ abstract class PausedOwnerCases extends Scenario {
         assertThat(awaitRecovery()).extracting(Undo::step).containsExactly("charge", "reserve", "saga");
     }
 
-    private Held<Object> pauseBetweenTwoSteps() {
+    private BlockedCall<Object> pauseBetweenTwoSteps() {
         script.once("owner runs steps", () -> {
             owner.shop.reserve(order);
             script.reach("owner is between steps");
@@ -191,10 +191,10 @@ abstract class PausedOwnerCases extends Scenario {
     }
 
     @OnEachDatabase
-    void itsSuccessStandsIfItCommitsAndDeletesItsRowsDuringTheTakeover(Database database) {
+    void successStandsIfOwnerCleansUpDuringTakeover(Database database) {
         use(database);
         Gate verdict = script.hold("survivor before end");
-        Held<Receipt> call = pauseAt("owner charges", () -> owner.shop.chargeWithoutId(order));
+        BlockedCall<Receipt> call = pauseAt("owner charges", () -> owner.shop.chargeWithoutId(order));
         cluster.pollUntil(verdict::isReached);
         owner.resume();
         call.finish();
@@ -207,9 +207,9 @@ abstract class PausedOwnerCases extends Scenario {
     }
 
     @Test
-    void itsSuccessStandsIfItCommitsJustBeforeTheVerdictOfTheTakeover() {
+    void successStandsIfCommittedJustBeforeTakeoverVerdict() {
         Gate verdict = script.hold("survivor before end");
-        Held<Receipt> call = pauseAt("owner charges", () -> owner.shop.charge(order));
+        BlockedCall<Receipt> call = pauseAt("owner charges", () -> owner.shop.charge(order));
         cluster.pollUntil(verdict::isReached);
         script.holdAll("owner before write");
         owner.resume();
@@ -222,10 +222,10 @@ abstract class PausedOwnerCases extends Scenario {
     }
 
     @OnEachDatabase
-    void itCannotSucceedAfterTheRetentionOfItsUndo(Database database) {
+    void ownerCannotSucceedAfterRetentionHasExpired(Database database) {
         use(database);
-        Held<Receipt> without = holdAt("owner charges", () -> owner.shop.pay(order));
-        Held<Receipt> inTransaction = pauseAt("owner charges", () -> owner.shop.charge(order));
+        BlockedCall<Receipt> withoutTransaction = holdAt("owner charges", () -> owner.shop.pay(order));
+        BlockedCall<Receipt> inTransaction = pauseAt("owner charges", () -> owner.shop.charge(order));
         awaitRecovery();
         cluster.endRetention();
         survivor.bean(Journal.class).cleanUp();
@@ -233,7 +233,7 @@ abstract class PausedOwnerCases extends Scenario {
         owner.resume();
 
         assertFails(Reason.ABORTED, inTransaction::finish);
-        assertFails(Reason.ABORTED, without::finish);
+        assertFails(Reason.ABORTED, withoutTransaction::finish);
 
         assertThat(tickets(order)).isZero();
         assertThat(finalUndos()).extracting(Undo::step).containsExactlyInAnyOrder("pay", "charge", "pay", "charge");

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 abstract class RecoveryCases extends Scenario {
 
     @Test
-    void ofTwoSurvivorsThatClaimAnOperationOneUndoesIt() {
+    void onlyOneOfTwoSurvivorsRollsBackAnOperation() {
         Instance third = cluster.third();
         third.startScans();
         List<Gate> claims = List.of(script.hold("survivor before replace"), script.hold("third before replace"));
@@ -37,7 +37,7 @@ abstract class RecoveryCases extends Scenario {
     }
 
     @Test
-    void aRollbackRunsAgainIfItsInstanceStopsBeforeTheMarkAndThatInstanceUndoesNoFurtherStep() {
+    void rollbackIsRepeatedIfInstanceStopsBeforeRecordingIt() {
         Instance third = cluster.third();
         survivor.stopScans();
         third.startScans();
@@ -60,11 +60,11 @@ abstract class RecoveryCases extends Scenario {
     }
 
     @Test
-    void afterAnOutageOwnersGetTimeToRenewTheirLeases() {
+    void ownersGetTimeToRenewLeasesAfterOutage() {
         Instance third = cluster.third();
         survivor.stopScans();
         third.pause();
-        Held<Receipt> call = pauseAt("owner charges", () -> owner.shop.charge(order));
+        BlockedCall<Receipt> call = pauseAt("owner charges", () -> owner.shop.charge(order));
 
         third.resume();
         third.startScans();
@@ -76,7 +76,7 @@ abstract class RecoveryCases extends Scenario {
     }
 
     @Test
-    void recoveryGoesOnAfterEachOfItsCallsHasFailed() {
+    void recoveryContinuesAfterEachJournalCallFails() {
         Stream.of("before due", "before steps", "before end", "after end", "before replace", "after replace")
                 .forEach(point -> script.once("survivor " + point, Script::fail));
 
@@ -86,7 +86,7 @@ abstract class RecoveryCases extends Scenario {
     }
 
     @Test
-    void recoveryUndoesALimitedNumberAtATimeBesideOtherOperations() {
+    void recoveryConcurrencyIsLimited() {
         int orphans = 4 * Instance.RECOVERY_CONCURRENCY;
         script.holdAll("owner charges");
         Stream.generate(Scenario::newOrder).limit(orphans).forEach(each -> async(() -> owner.shop.pay(each)));
@@ -106,7 +106,7 @@ abstract class RecoveryCases extends Scenario {
     }
 
     @Test
-    void withOneSlotARollbackMayCallADurableOperation() {
+    void rollbackCanCallDurableOperationWithSingleSlot() {
         Instance third = cluster.third();
         survivor.stopScans();
         third.startScans();
@@ -121,12 +121,12 @@ abstract class RecoveryCases extends Scenario {
     }
 
     @Test
-    void aClosingInstanceKeepsItsLeaseUntilItsBodiesAndRollbacksHaveEnded() {
+    void closingInstanceKeepsLeaseUntilItsWorkEnds() {
         try (Instance leaving = cluster.start("leaving", beans -> {})) {
             Order failing = newOrder();
             script.once("leaving charges", Script::fail);
-            Held<Receipt> rollback = holdAt("leaving refunds", () -> leaving.shop.charge(failing));
-            Held<Receipt> body = holdAt("leaving charges", () -> leaving.shop.charge(order));
+            BlockedCall<Receipt> rollback = holdAt("leaving refunds", () -> leaving.shop.charge(failing));
+            BlockedCall<Receipt> body = holdAt("leaving charges", () -> leaving.shop.charge(order));
             CompletableFuture<Object> closed = async(Executors.callable(leaving::close));
 
             leaving.awaitRenewals(2);

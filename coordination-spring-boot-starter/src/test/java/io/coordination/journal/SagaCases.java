@@ -27,26 +27,26 @@ abstract class SagaCases extends Scenario {
     }
 
     @OnEachDatabase
-    void stepsAreUndoneInReverseOrderWithTheirArgumentsAndResults(Database database) {
+    void stepsAreRolledBackInReverseOrder(Database database) {
         use(database);
         runThreeSteps();
         pauseAt("owner ships", Executors.callable(() -> owner.shop.saga(order)));
 
-        assertUndoneInReverse("saga");
+        assertRolledBackInReverse("saga");
         assertThat(tickets(order)).isOne();
     }
 
     @OnEachDatabase
-    void theResultsOfStepsOutliveTheTransactionAroundThem(Database database) {
+    void stepResultsOutliveEnclosingTransaction(Database database) {
         use(database);
         runThreeSteps();
         pauseAt("owner ships", Executors.callable(() -> owner.shop.sagaInTransaction(order)));
 
-        assertUndoneInReverse("saga-in-transaction");
+        assertRolledBackInReverse("saga-in-transaction");
         assertThat(tickets(order)).isZero();
     }
 
-    private void assertUndoneInReverse(String root) {
+    private void assertRolledBackInReverse(String root) {
         List<Undo> undos = awaitRecovery();
         assertThat(undos).hasSize(4);
         Receipt receipt = new Receipt(order, "owner", undos.get(1).context().attemptId());
@@ -60,7 +60,7 @@ abstract class SagaCases extends Scenario {
     }
 
     @Test
-    void theOuterOperationNeedNotBeDurable() {
+    void outerOperationNeedNotBeDurable() {
         runThreeSteps();
         pauseAt("owner ships", Executors.callable(owner.shop::plainSaga));
 
@@ -68,7 +68,7 @@ abstract class SagaCases extends Scenario {
     }
 
     @Test
-    void aFailureWithoutACrashUndoesEachStepOnceAndFreesItsId() {
+    void failureWithoutCrashRollsBackEachStepOnce() {
         runThreeSteps();
         script.once("owner ships", Script::fail);
 
@@ -79,7 +79,7 @@ abstract class SagaCases extends Scenario {
     }
 
     @Test
-    void aCrashDuringTheRollbacksLeavesTheRestToTheSurvivor() {
+    void survivorFinishesRollbackAfterCrash() {
         runThreeSteps();
         script.once("owner ships", Script::fail);
         script.once("owner after write", () -> script.reach("owner has undone a step"));
@@ -96,7 +96,7 @@ abstract class SagaCases extends Scenario {
     }
 
     @Test
-    void aCrashAfterTheVerdictUndoesNoStepAndKeepsTheirResults() {
+    void crashAfterVerdictRollsBackNoStep() {
         runThreeSteps();
         pauseAt("owner has committed", Executors.callable(() -> owner.shop.sagaInTransaction(order)));
 
@@ -105,7 +105,7 @@ abstract class SagaCases extends Scenario {
     }
 
     @Test
-    void aFailedStepOfASuccessfulSagaIsUndoneAloneAlthoughItsRollbackFailsFirst() {
+    void onlyFailedStepOfSuccessfulSagaIsRolledBack() {
         script.once("owner charges", Script::fail);
         script.once("owner refunds", Script::fail);
         script.once("owner runs steps", () -> {
@@ -123,7 +123,7 @@ abstract class SagaCases extends Scenario {
     }
 
     @OnEachDatabase
-    void aStepThatIsLostWithASavepointIsUndoneAfterACrashOfTheSuccessfulSaga(Database database) {
+    void stepDiscardedWithSavepointIsRolledBackAfterCrash(Database database) {
         use(database);
         TransactionTemplate savepoint = owner.transaction();
         savepoint.setPropagationBehavior(TransactionDefinition.PROPAGATION_NESTED);
@@ -142,7 +142,7 @@ abstract class SagaCases extends Scenario {
     }
 
     @Test
-    void aCrashInARetryUndoesOnlyTheStepsOfThatTry() {
+    void crashDuringRetryRollsBackOnlyThatAttemptsSteps() {
         script.once("owner runs steps", () -> {
             owner.shop.charge(order);
             runThreeSteps();
@@ -162,7 +162,7 @@ abstract class SagaCases extends Scenario {
     }
 
     @Test
-    void aStepThatGotAStoredResultIsNotUndoneWithTheSaga() {
+    void stepWithStoredResultIsNotRolledBackWithSaga() {
         Receipt receipt = survivor.shop.charge(order);
         runThreeSteps();
 

@@ -37,11 +37,11 @@ class Scenario {
         script = cluster.script;
         owner = cluster.owner;
         survivor = cluster.survivor;
-        script.forget();
+        script.clearHistory();
     }
 
     @AfterEach
-    void leaveNothingBehind() {
+    void resetCluster() {
         cluster.reset(calls);
     }
 
@@ -67,7 +67,7 @@ class Scenario {
     }
 
     /** A call that is blocked at a point of the script. */
-    record Held<T>(Script.Gate gate, CompletableFuture<T> result) {
+    record BlockedCall<T>(Script.Gate gate, CompletableFuture<T> result) {
 
         /** Unblocks the call, and returns its result or throws its exception. */
         T finish() {
@@ -76,35 +76,35 @@ class Scenario {
         }
     }
 
-    final <T> Held<T> holdAt(String point, Callable<T> call) {
+    final <T> BlockedCall<T> holdAt(String point, Callable<T> call) {
         Script.Gate gate = script.hold(point);
         CompletableFuture<T> result = async(call);
         Cluster.await(() -> gate.isReached() || result.isDone());
         if (!gate.isReached()) {
             throw new AssertionError("The call returned " + resultOf(result) + " before \"" + point + "\".");
         }
-        return new Held<>(gate, result);
+        return new BlockedCall<>(gate, result);
     }
 
     /** Pauses the owner at a point in a call. It appears dead to the other instances until a test resumes it. */
-    final <T> Held<T> pauseAt(String point, Callable<T> call) {
-        Held<T> held = holdAt(point, call);
+    final <T> BlockedCall<T> pauseAt(String point, Callable<T> call) {
+        BlockedCall<T> blocked = holdAt(point, call);
         owner.pause();
-        return held;
+        return blocked;
     }
 
     static <T> T resultOf(CompletableFuture<T> call) {
         Cluster.await(call::isDone);
         try {
             return call.join();
-        } catch (CompletionException failed) {
-            throw failed.getCause() instanceof RuntimeException unchecked ? unchecked : failed;
+        } catch (CompletionException failure) {
+            throw failure.getCause() instanceof RuntimeException unchecked ? unchecked : failure;
         }
     }
 
-    final List<Script.Undo> undos(Order of) {
+    final List<Script.Undo> undos(Order target) {
         return script.undos.stream()
-                .filter(undo -> undo.order().id().equals(of.id()))
+                .filter(undo -> undo.order().id().equals(target.id()))
                 .toList();
     }
 
@@ -127,8 +127,8 @@ class Scenario {
         return stuck.get(0);
     }
 
-    final int tickets(Order of) {
-        return cluster.count("ticket where order_id = ?", of.id());
+    final int tickets(Order target) {
+        return cluster.count("ticket where order_id = ?", target.id());
     }
 
     static void assertFails(DurableOperationException.Reason reason, ThrowingCallable call) {

@@ -108,14 +108,14 @@ final class Script {
     }
 
     /** Removes all actions and releases all blocked threads. */
-    void end() {
+    void releaseAll() {
         once.clear();
         always.clear();
         gates.forEach(Gate::open);
         gates.clear();
     }
 
-    void forget() {
+    void clearHistory() {
         reached.clear();
         undos.clear();
     }

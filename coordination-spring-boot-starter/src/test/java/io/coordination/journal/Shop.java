@@ -55,7 +55,7 @@ class Shop {
 
     @AtomicOperation(name = "hurry", rollback = "refund", durable = true, timeout = "400ms")
     @Transactional
-    public Receipt chargeInAHurry(Order order) {
+    public Receipt chargeWithShortTimeout(Order order) {
         return sell(order);
     }
 
@@ -74,7 +74,7 @@ class Shop {
 
     @AtomicOperation(name = "limited", rollback = "refund", durable = true)
     @WithLock(name = "terminal", key = "#order.id", permits = 2)
-    public void payAtATerminal(Order order) {
+    public void payAtTerminal(Order order) {
         script.reach(node + " charges");
     }
 
@@ -130,7 +130,7 @@ class Shop {
     }
 
     @WithLock(name = "seat", key = "#seats")
-    public Mono<String> workLater(List<String> seats) {
+    public Mono<String> workReactively(List<String> seats) {
         return Mono.fromRunnable(() -> script.reach(node + " works"));
     }
 

@@ -18,7 +18,7 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 abstract class StuckCases extends Scenario {
 
     /** Runs an operation whose body and rollbacks all fail. */
-    private StuckOperation getStuck() {
+    private StuckOperation createStuckOperation() {
         script.once("owner charges", Script::fail);
         script.always("owner refunds", Script::fail);
         script.always("survivor refunds", Script::fail);
@@ -32,9 +32,9 @@ abstract class StuckCases extends Scenario {
     }
 
     @OnEachDatabase
-    void theBackoffDoublesUpToItsMaximumAndTheIdStaysTaken(Database database) {
+    void backoffDoublesUpToItsMaximum(Database database) {
         use(database);
-        StuckOperation first = getStuck();
+        StuckOperation first = createStuckOperation();
         assertThat(first.operationId()).isEqualTo("charge:" + order.id());
         assertThat(first.nodeId()).isEqualTo("owner");
         assertThat(first.problem()).contains("Failed on purpose");
@@ -57,8 +57,8 @@ abstract class StuckCases extends Scenario {
     }
 
     @Test
-    void anOperatorRetriesOne() {
-        StuckOperation stuck = getStuck();
+    void operatorCanRetryStuckOperation() {
+        StuckOperation stuck = createStuckOperation();
         cluster.pollUntil(() -> survivor.durable.status().stuck() == 1);
         repairRollback();
 
@@ -70,8 +70,8 @@ abstract class StuckCases extends Scenario {
     }
 
     @Test
-    void anOperatorResolvesOneWithoutItsRollback() {
-        StuckOperation stuck = getStuck();
+    void operatorCanResolveStuckOperationWithoutRollback() {
+        StuckOperation stuck = createStuckOperation();
 
         assertThat(survivor.durable.resolve(stuck.id())).isTrue();
 
@@ -81,8 +81,8 @@ abstract class StuckCases extends Scenario {
     }
 
     @Test
-    void anOperationThatStillRunsCanBeNeitherRetriedNorResolved() {
-        Held<Receipt> call = holdAt("owner charges", () -> owner.shop.charge(order));
+    void runningOperationCannotBeRetriedOrResolved() {
+        BlockedCall<Receipt> call = holdAt("owner charges", () -> owner.shop.charge(order));
         String running =
                 Intent.attemptOf(cluster.jdbc.queryForObject("select id from coordination_operation", String.class));
 
@@ -95,7 +95,7 @@ abstract class StuckCases extends Scenario {
     }
 
     @Test
-    void aRollbackThatHangsOnASurvivorIsReported() {
+    void rollbackHangingOnSurvivorIsReported() {
         script.hold("survivor refunds");
 
         pauseAt("owner charges", Executors.callable(() -> owner.shop.payWithQuickRefund(order)));
@@ -104,7 +104,7 @@ abstract class StuckCases extends Scenario {
     }
 
     @Test
-    void aRollbackThatHangsOnItsOwnerIsReported() {
+    void rollbackHangingOnOwnerIsReported() {
         script.once("owner charges", Script::fail);
 
         holdAt("owner refunds", Executors.callable(() -> owner.shop.payWithQuickRefund(order)));
@@ -114,7 +114,7 @@ abstract class StuckCases extends Scenario {
 
     /** To the journal, an attempt without a final write looks like a crash. */
     @Test
-    void aRollbackThatKeepsKillingItsInstanceWaitsForAnOperator() {
+    void rollbackThatKeepsCrashingWaitsForOperator() {
         script.always("survivor before write", Script::fail);
         pauseAt("owner charges", () -> owner.shop.charge(order));
 
@@ -127,8 +127,8 @@ abstract class StuckCases extends Scenario {
     }
 
     @Test
-    void withoutSurvivorsTheNextInstanceToStartUndoesStuckAndOpenOperationsOnceItsBeansAreReady() {
-        getStuck();
+    void newInstanceRecoversOperationsOnceItsBeansAreReady() {
+        createStuckOperation();
         survivor.stopScans();
         Order open = newOrder();
         pauseAt("owner charges", () -> owner.shop.charge(open));

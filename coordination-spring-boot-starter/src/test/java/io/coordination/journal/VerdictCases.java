@@ -28,7 +28,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 abstract class VerdictCases extends Scenario {
 
     @OnEachDatabase
-    void aCrashAfterTheCommitIsNotUndoneAndTheRetryGetsTheResult(Database database) {
+    void crashAfterCommitIsNotRolledBack(Database database) {
         use(database);
         pauseAt("owner has committed", () -> owner.shop.charge(order));
 
@@ -41,14 +41,14 @@ abstract class VerdictCases extends Scenario {
     /** Excludes H2, whose driver has no network timeout. */
     @ParameterizedTest
     @StoreSource({"POSTGRESQL", "MARIADB", "MYSQL"})
-    void aCommitWhoseAnswerIsLostCountsAsASuccess(Database database) {
+    void commitWithLostResponseCountsAsSuccess(Database database) {
         use(database);
         script.once("owner completes", () -> {
             limitWaitForCommit();
             owner.wire.silence(false, true);
         });
         Stream.of("owner before isEnding", "owner before step")
-                .forEach(inquiry -> script.once(inquiry, () -> {
+                .forEach(point -> script.once(point, () -> {
                     Cluster.await(() -> tickets(order) == 1);
                     owner.resume();
                 }));
@@ -69,7 +69,7 @@ abstract class VerdictCases extends Scenario {
     }
 
     @Test
-    void aCommitThatIsLostWithItsConnectionIsUndone() {
+    void commitLostWithItsConnectionIsRolledBack() {
         script.once(
                 "owner completes",
                 () -> cluster.jdbc.queryForList(
@@ -83,7 +83,7 @@ abstract class VerdictCases extends Scenario {
     }
 
     @OnEachDatabase
-    void theRollbackOfTheCallersTransactionUndoesASuccess(Database database) {
+    void rollbackOfCallersTransactionUndoesSuccess(Database database) {
         use(database);
         Receipt receipt = owner.transaction().execute(status -> {
             status.setRollbackOnly();
@@ -95,7 +95,7 @@ abstract class VerdictCases extends Scenario {
     }
 
     @OnEachDatabase
-    void aRollbackToASavepointUndoesOnlyTheLaterOperation(Database database) {
+    void rollbackToSavepointUndoesOnlyTheLaterOperation(Database database) {
         use(database);
         Order earlier = newOrder();
         owner.transaction().executeWithoutResult(status -> {
@@ -112,7 +112,7 @@ abstract class VerdictCases extends Scenario {
     }
 
     @OnEachDatabase
-    void aSuccessCountsInATransactionWhoseSnapshotIsOlderThanTheIntent(Database database) {
+    void successCountsInTransactionWithOlderSnapshot(Database database) {
         use(database);
         Receipt receipt = chargeAfterSnapshot();
 
@@ -121,9 +121,9 @@ abstract class VerdictCases extends Scenario {
     }
 
     @OnEachDatabase
-    void aTakeoverCountsInATransactionWhoseSnapshotIsOlderThanIt(Database database) {
+    void takeoverCountsInTransactionWithOlderSnapshot(Database database) {
         use(database);
-        Held<Receipt> call = holdAt("owner charges", this::chargeAfterSnapshot);
+        BlockedCall<Receipt> call = holdAt("owner charges", this::chargeAfterSnapshot);
         owner.pauseUnnoticed();
         awaitRecovery();
         owner.resume();
@@ -146,14 +146,14 @@ abstract class VerdictCases extends Scenario {
     }
 
     /** Transactions in which the verdict cannot be written. */
-    enum Foreign {
+    enum ForeignTransaction {
         READ_ONLY,
         OTHER_DATA_SOURCE
     }
 
     @ParameterizedTest
     @EnumSource
-    void theVerdictFollowsTheCommitOfATransactionThatCannotCarryIt(Foreign kind) {
+    void verdictIsWrittenAfterForeignTransactionCommits(ForeignTransaction kind) {
         Receipt receipt = transaction(kind).execute(status -> owner.shop.pay(order));
 
         assertThat(finalUndos()).isEmpty();
@@ -162,14 +162,14 @@ abstract class VerdictCases extends Scenario {
 
     @ParameterizedTest
     @EnumSource
-    void aCrashBetweenSuchACommitAndTheVerdictIsUndone(Foreign kind) {
+    void crashBetweenForeignCommitAndVerdictIsRolledBack(ForeignTransaction kind) {
         pauseAt("owner before end", () -> transaction(kind).execute(status -> owner.shop.pay(order)));
 
         assertThat(awaitRecovery()).hasSize(1);
     }
 
-    private TransactionTemplate transaction(Foreign kind) {
-        if (kind == Foreign.OTHER_DATA_SOURCE) {
+    private TransactionTemplate transaction(ForeignTransaction kind) {
+        if (kind == ForeignTransaction.OTHER_DATA_SOURCE) {
             return new TransactionTemplate(new JdbcTransactionManager(cluster.jdbc.getDataSource()));
         }
         TransactionTemplate readOnly = owner.transaction();
@@ -178,7 +178,7 @@ abstract class VerdictCases extends Scenario {
     }
 
     @Test
-    void aNewTransactionWithinTheBodyDoesNotCommitTheVerdict() {
+    void newTransactionInBodyDoesNotCommitVerdict() {
         TransactionTemplate inner = owner.transaction();
         inner.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
         script.once("owner charges", () -> {
@@ -194,14 +194,14 @@ abstract class VerdictCases extends Scenario {
     }
 
     @Test
-    void aTimeoutUndoesAnOperationOnlyBeforeItsVerdict() {
+    void timeoutRollsBackOperationOnlyBeforeVerdict() {
         Gate commit = script.hold("owner commits");
         script.once("owner completes", () -> {
             if (!owner.operations.current().orElseThrow().isCancelled()) {
                 script.reach("owner commits");
             }
         });
-        CompletableFuture<Receipt> first = async(() -> owner.shop.chargeInAHurry(order));
+        CompletableFuture<Receipt> first = async(() -> owner.shop.chargeWithShortTimeout(order));
         Cluster.await(() -> commit.isReached() || first.isDone());
         boolean wasInTime = commit.isReached();
 
@@ -212,7 +212,7 @@ abstract class VerdictCases extends Scenario {
             owner.operations.current().orElseThrow().onCancel(() -> cancelled.complete(true));
             cancelled.orTimeout(Script.TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
         });
-        assertThatThrownBy(() -> owner.shop.chargeInAHurry(late)).isInstanceOf(OperationTimeoutException.class);
+        assertThatThrownBy(() -> owner.shop.chargeWithShortTimeout(late)).isInstanceOf(OperationTimeoutException.class);
         commit.open();
 
         Cluster.await(first::isDone);
@@ -225,11 +225,11 @@ abstract class VerdictCases extends Scenario {
     }
 
     @Test
-    void anOwnerThatCannotReachTheDatabaseEndsItsOperationsWhenItCan() {
+    void ownerFinishesItsOperationsAfterReconnecting() {
         survivor.stopScans();
         Order succeeding = newOrder();
-        Held<Receipt> success = holdAt("owner charges", () -> owner.shop.pay(succeeding));
-        Held<Receipt> failure = holdAt("owner charges", () -> owner.shop.charge(order));
+        BlockedCall<Receipt> success = holdAt("owner charges", () -> owner.shop.pay(succeeding));
+        BlockedCall<Receipt> failure = holdAt("owner charges", () -> owner.shop.charge(order));
         owner.disconnect();
 
         success.gate().open();
@@ -243,7 +243,7 @@ abstract class VerdictCases extends Scenario {
     }
 
     @Test
-    void aVerdictWhoseAnswerIsLostIsSentAgain() {
+    void verdictWithLostResponseIsResent() {
         script.once("owner after end", Script::fail);
 
         Receipt receipt = owner.shop.pay(order);

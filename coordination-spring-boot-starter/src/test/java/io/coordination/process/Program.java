@@ -34,9 +34,9 @@ public final class Program {
     }
 
     private static Stream<Path> candidates(String... names) {
-        String named = Optional.ofNullable(System.getProperty(names[0])).orElse(System.getenv(variable(names[0])));
-        if (named != null) {
-            return Stream.of(Path.of(named));
+        String configuredPath = Optional.ofNullable(System.getProperty(names[0])).orElse(System.getenv(variable(names[0])));
+        if (configuredPath != null) {
+            return Stream.of(Path.of(configuredPath));
         }
         // Servers are installed in /usr/sbin, which is not always on the PATH
         List<String> folders = Stream.concat(

@@ -32,21 +32,21 @@ public final class RedisCluster implements AutoCloseable {
                 .setting("cluster-config-file " + folder.resolve("nodes.conf"))
                 .build();
         server.start();
-        LettuceConnectionFactory alone = new LettuceConnectionFactory("127.0.0.1", port);
-        alone.afterPropertiesSet();
-        alone.start();
-        try (RedisConnection redis = alone.getConnection()) {
-            byte[][] words = IntStream.rangeClosed(-1, LAST_SLOT)
+        LettuceConnectionFactory standalone = new LettuceConnectionFactory("127.0.0.1", port);
+        standalone.afterPropertiesSet();
+        standalone.start();
+        try (RedisConnection redis = standalone.getConnection()) {
+            byte[][] arguments = IntStream.rangeClosed(-1, LAST_SLOT)
                     .mapToObj(slot -> slot < 0 ? "ADDSLOTS" : Integer.toString(slot))
                     .map(word -> word.getBytes(StandardCharsets.UTF_8))
                     .toArray(byte[][]::new);
-            Object unused = redis.execute("CLUSTER", words);
+            Object unused = redis.execute("CLUSTER", arguments);
             byte[] info = "INFO".getBytes(StandardCharsets.UTF_8);
             Awaitility.await("the cluster is up")
                     .until(() -> new String((byte[]) redis.execute("CLUSTER", info), StandardCharsets.UTF_8)
                             .contains("cluster_state:ok"));
         } finally {
-            alone.destroy();
+            standalone.destroy();
         }
     }
 

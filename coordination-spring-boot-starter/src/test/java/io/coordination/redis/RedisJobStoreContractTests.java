@@ -36,7 +36,7 @@ class RedisJobStoreContractTests extends JobStoreContract {
     }
 
     /** The default Jedis timeout is only two seconds. */
-    private static final JedisClientConfiguration PATIENT = JedisClientConfiguration.builder()
+    private static final JedisClientConfiguration LONG_TIMEOUTS = JedisClientConfiguration.builder()
             .connectTimeout(Duration.ofMinutes(1))
             .readTimeout(Duration.ofMinutes(1))
             .usePooling()
@@ -57,9 +57,9 @@ class RedisJobStoreContractTests extends JobStoreContract {
         RedisConnectionFactory created = switch (client) {
             case LETTUCE -> RealRedis.connections();
             case LETTUCE_CLUSTER -> RealRedis.cluster().connections();
-            case JEDIS -> new JedisConnectionFactory(RealRedis.connections().getStandaloneConfiguration(), PATIENT);
+            case JEDIS -> new JedisConnectionFactory(RealRedis.connections().getStandaloneConfiguration(), LONG_TIMEOUTS);
             case JEDIS_CLUSTER ->
-                new JedisConnectionFactory(RealRedis.cluster().connections().getClusterConfiguration(), PATIENT);
+                new JedisConnectionFactory(RealRedis.cluster().connections().getClusterConfiguration(), LONG_TIMEOUTS);
         };
         ((SmartLifecycle) created).start();
         return created;
@@ -85,7 +85,7 @@ class RedisJobStoreContractTests extends JobStoreContract {
     }
 
     @Test
-    void eachPrefixHasOneHashThatDoesNotExpire() {
+    void eachPrefixHasOneHashWithoutExpiry() {
         store().replace(List.of(new Change("invoices", 0, new Row(1, "state"), "run\n")));
         assertThat(new RedisJobStore(connections, prefix + "2")
                         .read(List.of("invoices"))

@@ -9,6 +9,6 @@ class RedisLeaseStoreContractTests extends LeaseStoreContract {
 
     @Override
     protected StoreUnderTest newStore() {
-        return StoppedRedis.newStore();
+        return ManualClockRedis.newStore();
     }
 }

@@ -65,7 +65,7 @@ class RedisLeaseStoreTests {
     }
 
     @Test
-    void tokensRiseThoughRedisHasForgottenEverything() {
+    void tokensIncreaseAfterRedisIsFlushed() {
         RedisLeaseStore store = new RedisLeaseStore(connections, "test", 0);
         long before = ((AcquireAnswer.Granted) store.acquire(request(1))).tokenBase();
 
@@ -80,7 +80,7 @@ class RedisLeaseStoreTests {
     }
 
     @Test
-    void aLeaseThatTooFewReplicasKnowOfIsGivenBack() {
+    void leaseAcknowledgedByTooFewReplicasIsReleased() {
         assertThatExceptionOfType(IllegalStateException.class)
                 .isThrownBy(() -> new RedisLeaseStore(connections, "test", 1).acquire(request(1)))
                 .withMessageContaining("Only 0 of 1 replicas acknowledged the lease on \"seat\" [12], so it was released");
@@ -89,7 +89,7 @@ class RedisLeaseStoreTests {
     }
 
     @Test
-    void aSilentReplicaIsNoticedAlsoIfRedisHasToLoadTheScript() throws IOException {
+    void unresponsiveReplicaIsDetectedWhenScriptIsFirstLoaded() throws IOException {
         try (Wire wire = new Wire(0, port);
                 Jedis admin = new Jedis("localhost", port, 60_000)) {
             RedisServer replica = RealRedis.server(FreePort.find())
@@ -110,7 +110,7 @@ class RedisLeaseStoreTests {
     }
 
     @Test
-    void aLeaseThatEnoughReplicasKnowOfIsGranted() throws IOException {
+    void leaseAcknowledgedByEnoughReplicasIsGranted() throws IOException {
         RedisServer replica =
                 RealRedis.server(FreePort.find()).slaveOf("localhost", port).build();
         replica.start();
@@ -125,9 +125,9 @@ class RedisLeaseStoreTests {
     }
 
     @Test
-    void aRestartCostsWhatIsHeldAndAllIsWellAfterwards() throws Exception {
+    void locksRecoverAfterRestartLosesHeldLeases() throws Exception {
         SystemTimeSource time = new SystemTimeSource();
-        LockOptions patient = LockOptions.defaults().withWaitAtMost(Duration.ofSeconds(60));
+        LockOptions longWait = LockOptions.defaults().withWaitAtMost(Duration.ofSeconds(60));
         try (ThreadedLeaseStore store = new ThreadedLeaseStore(
                         new RedisLeaseStore(connections, "test", 0),
                         "test",
@@ -136,25 +136,25 @@ class RedisLeaseStoreTests {
                         new SystemScheduler(time));
                 DistributedLockManager locks =
                         new LockManagerBuilder().store(store).timeSource(time).build()) {
-            Lease lease = locks.acquire(SEAT, patient.withLease(Duration.ofMillis(500)));
+            Lease lease = locks.acquire(SEAT, longWait.withLease(Duration.ofMillis(500)));
             server.stop();
             Awaitility.await().until(() -> lease.state() == LeaseState.LOST);
             assertThatExceptionOfType(LockNotAcquiredException.class)
                     .isThrownBy(() -> locks.acquire(
-                            SEAT, patient.withLease(Duration.ofMillis(500)).withWaitAtMost(Duration.ofMillis(100))))
+                            SEAT, longWait.withLease(Duration.ofMillis(500)).withWaitAtMost(Duration.ofMillis(100))))
                     .satisfies(refused ->
                             assertThat(refused.reason()).isEqualTo(LockNotAcquiredException.Reason.STORE_UNAVAILABLE));
 
             server.start();
 
-            try (Lease next = locks.acquire(SEAT, patient)) {
+            try (Lease next = locks.acquire(SEAT, longWait)) {
                 assertThat(next.token()).isGreaterThan(lease.token());
             }
         }
     }
 
     @Test
-    void whereKeysAreRemovedItIsSaidAndAStateThatIsMissingDoesNotBeginAnew() {
+    void evictionIsReportedAndMissingStateIsNotRecreated() {
         RedisStateStore states = new RedisStateStore(connections, "test");
         assertThat(new RedisLeaseStore(connections, "test", 0).warning()).isNull();
         assertThat(states.load("order", "17")).isNull();
@@ -176,8 +176,8 @@ class RedisLeaseStoreTests {
     }
 
     @Test
-    void wakeUpsGoToTheChannelOfVersion1() {
-        assertThat(RedisLeaseStore.wakeUps("coordination:shop")).isEqualTo("coordination:shop:wake-ups");
+    void wakeUpsUseTheVersion1Channel() {
+        assertThat(RedisLeaseStore.wakeUpChannel("coordination:shop")).isEqualTo("coordination:shop:wake-ups");
     }
 
     private static LeaseRequest request(long micros) {

@@ -9,6 +9,6 @@ class RedisLockManagerContractTests extends LockManagerContract {
 
     @Override
     protected StoreUnderTest newStore() {
-        return StoppedRedis.newStore();
+        return ManualClockRedis.newStore();
     }
 }

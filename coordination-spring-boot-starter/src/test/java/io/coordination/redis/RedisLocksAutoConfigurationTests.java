@@ -52,32 +52,32 @@ class RedisLocksAutoConfigurationTests {
         RedisStandaloneConfiguration redis = new RedisStandaloneConfiguration(
                 "localhost", RealRedis.connections().getPort());
         // The default Jedis timeout is only two seconds
-        JedisClientConfiguration patient = JedisClientConfiguration.builder()
+        JedisClientConfiguration longTimeouts = JedisClientConfiguration.builder()
                 .connectTimeout(Duration.ofMinutes(1))
                 .readTimeout(Duration.ofMinutes(1))
                 .usePooling()
                 .build();
-        return Stream.of(() -> new LettuceConnectionFactory(redis), () -> new JedisConnectionFactory(redis, patient));
+        return Stream.of(() -> new LettuceConnectionFactory(redis), () -> new JedisConnectionFactory(redis, longTimeouts));
     }
 
     @ParameterizedTest
     @MethodSource("clients")
-    void instancesWithOneRedisExcludeEachOther(Supplier<RedisConnectionFactory> client) {
+    void instancesSharingRedisExcludeEachOther(Supplier<RedisConnectionFactory> client) {
         ApplicationContextRunner shared = context.withBean(RedisConnectionFactory.class, client);
-        shared.run(here -> shared.withPropertyValues("coordination.node-id=there")
-                .run(there -> {
-                    DistributedLockManager locksThere = there.getBean(DistributedLockManager.class);
-                    assertThat(here.getBean(CoordinationNode.class).scope()).isEqualTo("keys coordination:box:*");
+        shared.run(first -> shared.withPropertyValues("coordination.node-id=there")
+                .run(second -> {
+                    DistributedLockManager otherLocks = second.getBean(DistributedLockManager.class);
+                    assertThat(first.getBean(CoordinationNode.class).scope()).isEqualTo("keys coordination:box:*");
 
-                    Lease lease = here.getBean(DistributedLockManager.class)
+                    Lease lease = first.getBean(DistributedLockManager.class)
                             .acquire(SEAT, LockOptions.defaults().withLease(Duration.ofHours(1)));
-                    assertThat(locksThere.tryAcquire(
+                    assertThat(otherLocks.tryAcquire(
                                     SEAT, LockOptions.defaults().withWaitAtMost(Duration.ZERO)))
                             .isEmpty();
-                    CompletableFuture<Lease> waiting = locksThere.acquireAsync(SEAT, locksThere.optionsFor(SEAT));
+                    CompletableFuture<Lease> waiting = otherLocks.acquireAsync(SEAT, otherLocks.optionsFor(SEAT));
                     Awaitility.await()
                             .untilAsserted(
-                                    () -> assertThat(locksThere.status(SEAT).map(LockStatus::elsewhere))
+                                    () -> assertThat(otherLocks.status(SEAT).map(LockStatus::elsewhere))
                                             .contains(new LockStatus.Elsewhere(
                                                     lease.holder().process(), lease.token())));
                     lease.close();
@@ -89,10 +89,10 @@ class RedisLocksAutoConfigurationTests {
 
     @ParameterizedTest
     @MethodSource("clients")
-    void wakeUpsAreHeardAgainAfterTheContextWasStopped(Supplier<RedisConnectionFactory> client) {
+    void wakeUpsResumeAfterContextRestart(Supplier<RedisConnectionFactory> client) {
         context.withBean(RedisConnectionFactory.class, client).run(started -> {
-            List<Resource> heard = new CopyOnWriteArrayList<>();
-            started.getBean(RedisWakeUps.class).subscribe(heard::add);
+            List<Resource> received = new CopyOnWriteArrayList<>();
+            started.getBean(RedisWakeUps.class).subscribe(received::add);
 
             started.getSourceApplicationContext(ConfigurableApplicationContext.class)
                     .stop();
@@ -102,8 +102,8 @@ class RedisLocksAutoConfigurationTests {
             StringRedisTemplate redis = new StringRedisTemplate(RealRedis.connections());
             Awaitility.await().until(() -> {
                 redis.convertAndSend(
-                        RedisLeaseStore.wakeUps("coordination:box"), SharedWakeUps.text(SharedWakeUps.EVERYBODY, SEAT));
-                return heard.contains(SEAT);
+                        RedisLeaseStore.wakeUpChannel("coordination:box"), SharedWakeUps.text(SharedWakeUps.EVERYBODY, SEAT));
+                return received.contains(SEAT);
             });
         });
     }
@@ -115,7 +115,7 @@ class RedisLocksAutoConfigurationTests {
     @ParameterizedTest
     @MethodSource("clients")
     @Timeout(60)
-    void whoeverStopsListeningWhileItBeginsKeepsNobodyWaiting(Supplier<RedisConnectionFactory> client)
+    void closingWhileSubscribingDoesNotHang(Supplier<RedisConnectionFactory> client)
             throws Exception {
         ProcessId self = new ProcessId("box", 1);
         for (int i = 0; i < 20; i++) {
@@ -132,7 +132,7 @@ class RedisLocksAutoConfigurationTests {
     }
 
     @Test
-    void withoutRedisItIsSaidWhatIsMissing() {
+    void missingConnectionFactoryIsReported() {
         context.run(failed -> assertThat(failed)
                 .getFailure()
                 .rootCause()

@@ -20,11 +20,11 @@ class RedisMinimumHoldTests extends MinimumHoldCases {
 
     @Override
     protected StoreUnderTest newStore() {
-        return StoppedRedis.newStore(prefix);
+        return ManualClockRedis.newStore(prefix);
     }
 
     @Override
-    protected void endHoldOfNewsletter() {
+    protected void endNewsletterHold() {
         assertThat(redis.<String, String>opsForHash().get(key, "owner")).startsWith("box-a/");
         redis.opsForHash().putAll(key, Map.of("owner", "", "until", "0"));
     }

@@ -9,6 +9,6 @@ class RedisPermitContractTests extends PermitContract {
 
     @Override
     protected StoreUnderTest newStore() {
-        return StoppedRedis.newStore();
+        return ManualClockRedis.newStore();
     }
 }

@@ -43,13 +43,13 @@ class RedisSetUpsTests {
 
     /** Redis responds to commands in a transaction only when the transaction is committed. */
     @Test
-    void aStateChangesInATransactionThatTheApplicationHasInRedis() {
+    void stateChangesInsideApplicationsRedisTransaction() {
         DataSource data = new DriverManagerDataSource("jdbc:h2:mem:redis-transactions");
-        StringRedisTemplate inTransactions = new StringRedisTemplate(RealRedis.connections());
-        inTransactions.setEnableTransactionSupport(true);
+        StringRedisTemplate transactionalTemplate = new StringRedisTemplate(RealRedis.connections());
+        transactionalTemplate.setEnableTransactionSupport(true);
 
         new TransactionTemplate(new JdbcTransactionManager(data)).executeWithoutResult(status -> {
-            inTransactions.opsForValue().set("set-ups:paid", order);
+            transactionalTemplate.opsForValue().set("set-ups:paid", order);
             create();
         });
 
@@ -57,7 +57,7 @@ class RedisSetUpsTests {
     }
 
     @Test
-    void aStateChangesInASessionOfTheApplication() {
+    void stateChangesInsideApplicationsRedisSession() {
         new StringRedisTemplate(RealRedis.connections()).execute(new SessionCallback<List<Object>>() {
             @Override
             public <K, V> List<Object> execute(RedisOperations<K, V> session) throws DataAccessException {
@@ -77,7 +77,7 @@ class RedisSetUpsTests {
     }
 
     @Test
-    void locksAreInACluster(@TempDir Path folder) throws IOException {
+    void locksWorkInCluster(@TempDir Path folder) throws IOException {
         RedisCluster cluster = new RedisCluster(folder);
         LettuceConnectionFactory connections = cluster.connections();
         try (cluster) {
@@ -99,7 +99,7 @@ class RedisSetUpsTests {
     }
 
     @Test
-    void evictionInAClusterIsReportedWithEitherClient() {
+    void clusterEvictionIsReportedWithEitherClient() {
         LettuceConnectionFactory lettuce = RealRedis.cluster().connections();
         JedisConnectionFactory jedis = new JedisConnectionFactory(
                 lettuce.getClusterConfiguration(),
@@ -122,7 +122,7 @@ class RedisSetUpsTests {
     }
 
     @Test
-    void locksAreOnTheMasterOfAFixedList() {
+    void locksUseMasterOfStaticReplicaConfiguration() {
         LettuceConnectionFactory connections = new LettuceConnectionFactory(new RedisStaticMasterReplicaConfiguration(
                 "localhost", RealRedis.connections().getPort()));
         connections.start();

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 /** A STOMP 1.2 client may acknowledge any message, which also acknowledges the earlier messages of its subscription. */
 class AcknowledgementsTests {
 
-    private static final String ALL = "SUBSCRIBE\nid:0\ndestination:/coordination/*\nack:client\nreceipt:s\n\n\0";
+    private static final String SUBSCRIBE_ALL = "SUBSCRIBE\nid:0\ndestination:/coordination/*\nack:client\nreceipt:s\n\n\0";
 
     private final TestHub hub = TestHub.trusting();
 
@@ -20,9 +20,9 @@ class AcknowledgementsTests {
     }
 
     @Test
-    void anAckOfControlCoversTheEarlierDataOfItsSubscriptionOnce() {
-        try (RawClient client = RawClient.accepted(hub.door())) {
-            client.send(ALL).next();
+    void controlAckCoversEarlierDataOfSubscriptionOnce() {
+        try (RawClient client = RawClient.accepted(hub.endpoint())) {
+            client.send(SUBSCRIBE_ALL).next();
             client.send("SUBSCRIBE\nid:1\ndestination:/coordination/other\nack:client\nreceipt:t\n\n\0")
                     .next();
             TestEnd end = hub.nextEnd();
@@ -41,8 +41,8 @@ class AcknowledgementsTests {
     }
 
     @Test
-    void anAckOfABundleCoversItsData() {
-        try (RawClient client = RawClient.accepted(hub.door())) {
+    void bundleAckCoversItsData() {
+        try (RawClient client = RawClient.accepted(hub.endpoint())) {
             String empty = client.send("SUBSCRIBE\nid:1\ndestination:" + Bundle.DESTINATION + "\nack:client\n\n\0")
                     .next()
                     .headers()
@@ -60,7 +60,7 @@ class AcknowledgementsTests {
     }
 
     private static String ackOf(RawClient client, TestEnd end, Frame frame) {
-        end.say(frame);
+        end.send(frame);
         return client.next().headers().get("ack");
     }
 

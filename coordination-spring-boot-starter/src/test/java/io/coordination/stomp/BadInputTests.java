@@ -40,16 +40,16 @@ class BadInputTests {
             new StompTransport(StompTransport.Settings.ofPort(0), (cause, reason, remote) -> {});
 
     @AfterEach
-    void theHubStillServesOthersAndLoggedNoStackTrace(CapturedOutput output) {
+    void assertHubStillServesAndLoggedNoStackTrace(CapturedOutput output) {
         hub.ends.clear();
-        TestEnd good = TestEnd.dialing();
-        dialer.dial(hub.address(), good);
-        good.pipe();
-        good.say(new Frame.Hello(Greeting.of(Map.of())));
-        good.next();
-        assertThat(good.next()).isEqualTo(new Frame.Accepted());
-        good.say(TestEnd.message(1, "echo", "x"));
-        assertThat(good.next()).isEqualTo(new Frame.Acknowledged(1));
+        TestEnd validClient = TestEnd.dialing();
+        dialer.dial(hub.address(), validClient);
+        validClient.pipe();
+        validClient.send(new Frame.Hello(Greeting.of(Map.of())));
+        validClient.next();
+        assertThat(validClient.next()).isEqualTo(new Frame.Accepted());
+        validClient.send(TestEnd.message(1, "echo", "x"));
+        assertThat(validClient.next()).isEqualTo(new Frame.Acknowledged(1));
         dialer.close();
         hub.close();
         assertThat(output.getAll())
@@ -72,19 +72,19 @@ class BadInputTests {
     }
 
     @Test
-    void otherPathsAnswerNothingAndTheServerHasNoName() throws Exception {
+    void otherPathsReturnEmptyResponseWithoutServerName() throws Exception {
         for (String path : List.of("/", "/coordination/", "/coordination/x", "/index.html", "/COORDINATION")) {
-            HttpResponse<String> answer = get(http(path));
-            assertThat(answer.statusCode()).as(path).isEqualTo(404);
-            assertThat(answer.body()).as(path).isEmpty();
-            assertThat(answer.headers().map()).as(path).doesNotContainKeys("server", "x-powered-by", "set-cookie");
+            HttpResponse<String> response = get(http(path));
+            assertThat(response.statusCode()).as(path).isEqualTo(404);
+            assertThat(response.body()).as(path).isEmpty();
+            assertThat(response.headers().map()).as(path).doesNotContainKeys("server", "x-powered-by", "set-cookie");
         }
         assertThat(get(http("/coordination")).statusCode()).isEqualTo(426);
         assertThat(get(http("/coordination")).body()).isEmpty();
     }
 
     @Test
-    void brokenHttpAnswersNothingThatNamesTheServer() throws Exception {
+    void malformedHttpResponseDoesNotRevealServer() throws Exception {
         for (String request : List.of(
                 "GARBAGE\r\n\r\n",
                 "GET /%2e%2e/x HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n",
@@ -92,8 +92,8 @@ class BadInputTests {
                 "GET / HTTP/1.1\r\n\r\n")) {
             try (Socket socket = new Socket("localhost", hub.transport.port())) {
                 socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
-                String answer = new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
-                assertThat(answer)
+                String response = new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
+                assertThat(response)
                         .containsPattern("^HTTP/1.1 40[04] ")
                         .doesNotContainIgnoringCase("tomcat")
                         .doesNotContain("<html");
@@ -107,7 +107,7 @@ class BadInputTests {
                         .newWebSocketBuilder()
                         .header("Origin", "http://localhost")
                         .subprotocols("v12.stomp")
-                        .buildAsync(hub.door(), new WebSocket.Listener() {})
+                        .buildAsync(hub.endpoint(), new WebSocket.Listener() {})
                         .join())
                 .isInstanceOf(CompletionException.class)
                 .cause()
@@ -118,15 +118,15 @@ class BadInputTests {
         assertThat(hub.ends).isEmpty();
     }
 
-    private void refusedBeforeAcceptance(String frames, Cause cause) {
-        try (RawClient client = new RawClient(hub.door())) {
+    private void assertRefusedBeforeAcceptance(String frames, Cause cause) {
+        try (RawClient client = new RawClient(hub.endpoint())) {
             client.send(frames);
-            String answer = client.next().content();
-            while (!answer.contains("ERROR\n")) {
-                answer = client.next().content();
+            String response = client.next().content();
+            while (!response.contains("ERROR\n")) {
+                response = client.next().content();
             }
             TestEnd end = hub.nextEnd();
-            assertThat(end.complaint().cause()).isEqualTo(cause);
+            assertThat(end.nextViolation().cause()).isEqualTo(cause);
             end.end();
         }
     }
@@ -134,42 +134,42 @@ class BadInputTests {
     private static final String CONNECT = "CONNECT\naccept-version:1.2\nhost:x\n\n\0";
 
     @Test
-    void whoeverIsNotAcceptedSendsLittle() {
-        refusedBeforeAcceptance("CONNECT\naccept-version:1.2\nx:" + "y".repeat(9_000) + "\n\n\0", Cause.TOO_LARGE);
-        refusedBeforeAcceptance(CONNECT + "SEND\ndestination:/coordination/x\n\n" + "y".repeat(9_000), Cause.TOO_LARGE);
-        refusedBeforeAcceptance(
+    void inputIsStrictlyLimitedBeforeAcceptance() {
+        assertRefusedBeforeAcceptance("CONNECT\naccept-version:1.2\nx:" + "y".repeat(9_000) + "\n\n\0", Cause.TOO_LARGE);
+        assertRefusedBeforeAcceptance(CONNECT + "SEND\ndestination:/coordination/x\n\n" + "y".repeat(9_000), Cause.TOO_LARGE);
+        assertRefusedBeforeAcceptance(
                 CONNECT + "SEND\ndestination:/coordination/x\ncontent-length:8200\n\n", Cause.TOO_LARGE);
-        refusedBeforeAcceptance("CONNECT\n" + "a:b\n".repeat(41) + "\n\0", Cause.TOO_MANY);
-        refusedBeforeAcceptance(CONNECT + "SEND\ndestination:/coordination/x\n\n\0".repeat(8), Cause.TOO_MANY);
-        refusedBeforeAcceptance("y".repeat(9_000), Cause.TOO_LARGE);
+        assertRefusedBeforeAcceptance("CONNECT\n" + "a:b\n".repeat(41) + "\n\0", Cause.TOO_MANY);
+        assertRefusedBeforeAcceptance(CONNECT + "SEND\ndestination:/coordination/x\n\n\0".repeat(8), Cause.TOO_MANY);
+        assertRefusedBeforeAcceptance("y".repeat(9_000), Cause.TOO_LARGE);
     }
 
     @Test
-    void whoeverIsAcceptedIsBoundedAsWell() {
+    void inputIsLimitedAfterAcceptance() {
         for (String frame : List.of(
                 "SEND\ndestination:/coordination/x\ncontent-length:" + (Limits.BODY_BYTES + 1) + "\n\n",
                 "SEND\ndestination:/coordination/x\n\n" + "y".repeat(Limits.BODY_BYTES + 1),
                 "SEND\nx:" + "y".repeat(Limits.HEAD_BYTES))) {
-            try (RawClient client = RawClient.accepted(hub.door())) {
+            try (RawClient client = RawClient.accepted(hub.endpoint())) {
                 client.send(frame);
                 assertThat(client.next().command()).isEqualTo("ERROR");
-                assertThat(hub.nextEnd().complaint().cause()).isEqualTo(Cause.TOO_LARGE);
+                assertThat(hub.nextEnd().nextViolation().cause()).isEqualTo(Cause.TOO_LARGE);
             }
         }
     }
 
     @Test
-    void whatIsCutOffIsClosedAndNotComplainedOf() {
-        try (RawClient client = RawClient.accepted(hub.door())) {
+    void truncatedFrameClosesPipeWithoutViolation() {
+        try (RawClient client = RawClient.accepted(hub.endpoint())) {
             client.send("SEND\ndestination:/coordination/x\ncontent-length:100\n\nhalf");
         }
         TestEnd end = hub.nextEnd();
         assertThat(end.end()).startsWith("the connection broke");
-        assertThat(end.complaints).isEmpty();
+        assertThat(end.violations).isEmpty();
     }
 
     @Test
-    void garbageAfterTheUpgradeClosesThePipe() throws Exception {
+    void garbageAfterUpgradeClosesPipe() throws Exception {
         Random random = new Random(3);
         for (int i = 0; i < 30; i++) {
             try (Socket socket = StuckClient.upgraded(hub.transport.port(), "")) {
@@ -184,31 +184,31 @@ class BadInputTests {
     }
 
     @Test
-    void aCompressedConnectionIsNotAgreedTo() throws Exception {
+    void compressionIsNotNegotiated() throws Exception {
         StuckClient.upgraded(hub.transport.port(), "Sec-WebSocket-Extensions: permessage-deflate\r\n")
                 .close();
     }
 
     @Test
-    void aHubHasSoManyPipesAndAnEndedOneMakesRoomForOne() throws Exception {
+    void hubLimitsPipesAndReusesSlotOfClosedPipe() throws Exception {
         List<RawClient> clients = new ArrayList<>();
         for (int i = 0; i < Limits.LINKS; i++) {
-            clients.add(RawClient.accepted(hub.door()));
+            clients.add(RawClient.accepted(hub.endpoint()));
         }
         assertIsFull();
 
         TestEnd ended = hub.nextEnd();
         clients.remove(0).close();
         ended.end();
-        ended.say(new Frame.Accepted());
+        ended.send(new Frame.Accepted());
 
-        Awaitility.await().ignoreExceptions().until(() -> clients.add(RawClient.accepted(hub.door())));
+        Awaitility.await().ignoreExceptions().until(() -> clients.add(RawClient.accepted(hub.endpoint())));
         assertIsFull();
         clients.forEach(RawClient::close);
     }
 
     private void assertIsFull() {
-        assertThatThrownBy(() -> new RawClient(hub.door()))
+        assertThatThrownBy(() -> new RawClient(hub.endpoint()))
                 .cause()
                 .isInstanceOfSatisfying(
                         WebSocketHandshakeException.class,
@@ -216,14 +216,14 @@ class BadInputTests {
     }
 
     @Test
-    void whoeverReadsNoReceiptsIsCutOff() throws Exception {
+    void clientThatReadsNoReceiptsIsDisconnected() throws Exception {
         try (StuckClient client = new StuckClient(hub.transport.port())) {
-            String many = ("SEND\ndestination:/coordination/x\nreceipt:" + "r".repeat(120) + "\n\n\0").repeat(300);
+            String frames = ("SEND\ndestination:/coordination/x\nreceipt:" + "r".repeat(120) + "\n\n\0").repeat(300);
             TestEnd end = hub.nextEnd();
-            while (end.complaints.isEmpty()) {
-                client.send(many);
+            while (end.violations.isEmpty()) {
+                client.send(frames);
             }
-            assertThat(end.complaint().cause()).isEqualTo(Cause.TOO_MANY);
+            assertThat(end.nextViolation().cause()).isEqualTo(Cause.TOO_MANY);
             end.end();
         }
     }

@@ -29,14 +29,14 @@ final class BareClient implements AutoCloseable {
     }
 
     /** Sends the input, shuts down the output, and returns the hub's complete response. */
-    static String answerTo(int port, String input) throws IOException {
+    static String responseTo(int port, String input) throws IOException {
         try (BareClient client = new BareClient(port, input)) {
             try {
                 client.socket.shutdownOutput();
             } catch (SocketException reset) {
                 // The hub has refused the input
             }
-            return client.readToTheEnd();
+            return client.readToEnd();
         }
     }
 
@@ -46,8 +46,8 @@ final class BareClient implements AutoCloseable {
     }
 
     /** Returns a WebSocket frame with the given first byte and an all-zero mask. */
-    static String frame(int first, String payload) {
-        ByteBuffer head = ByteBuffer.allocate(14).put((byte) first);
+    static String frame(int firstByte, String payload) {
+        ByteBuffer head = ByteBuffer.allocate(14).put((byte) firstByte);
         if (payload.length() < 126) {
             head.put((byte) (0x80 | payload.length()));
         } else if (payload.length() <= 0xffff) {
@@ -59,17 +59,17 @@ final class BareClient implements AutoCloseable {
     }
 
     /** Reads until the hub has closed or reset the connection. */
-    String readToTheEnd() throws IOException {
-        StringBuilder answer = new StringBuilder();
+    String readToEnd() throws IOException {
+        StringBuilder response = new StringBuilder();
         byte[] bytes = new byte[4_096];
         try {
             for (int count; (count = socket.getInputStream().read(bytes)) >= 0; ) {
-                answer.append(new String(bytes, 0, count, ISO_8859_1));
+                response.append(new String(bytes, 0, count, ISO_8859_1));
             }
         } catch (SocketException reset) {
             // The hub closed the connection before reading all input
         }
-        return answer.toString();
+        return response.toString();
     }
 
     @Override

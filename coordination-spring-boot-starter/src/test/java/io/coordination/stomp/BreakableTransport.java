@@ -24,12 +24,12 @@ final class BreakableTransport implements Transport {
 
     @Override
     public void listen(Acceptor acceptor) {
-        transport.listen(() -> new Watched(acceptor.accept()));
+        transport.listen(() -> new TrackingListener(acceptor.accept()));
     }
 
     @Override
     public void dial(URI address, Pipe.Listener listener) {
-        transport.dial(address, new Watched(listener));
+        transport.dial(address, new TrackingListener(listener));
     }
 
     @Override
@@ -37,11 +37,11 @@ final class BreakableTransport implements Transport {
         transport.close();
     }
 
-    private final class Watched implements Pipe.Listener {
+    private final class TrackingListener implements Pipe.Listener {
 
         private final Pipe.Listener listener;
 
-        Watched(Pipe.Listener listener) {
+        TrackingListener(Pipe.Listener listener) {
             this.listener = listener;
         }
 

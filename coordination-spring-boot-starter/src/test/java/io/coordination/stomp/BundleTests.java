@@ -41,7 +41,7 @@ class BundleTests {
             new Message(300, MESSAGES, body("c")));
 
     @Test
-    void framesAreWrittenAsEver() throws BadInputException {
+    void encodingMatchesGoldenBytes() throws BadInputException {
         assertThat(HexFormat.of()
                         .formatHex(Bundle.write(FRAMES, new WireWriter()).bytes()))
                 .isEqualTo(GOLDEN);
@@ -49,9 +49,9 @@ class BundleTests {
     }
 
     @Test
-    void bundlesAreAgreedOnAndFramedAsReleased() {
+    void negotiationAndFramingMatchReleasedFormat() {
         String subscribe = "SUBSCRIBE\nid:1\ndestination:/coordination/links/bundle\nack:client\n\n\0";
-        String agree =
+        String agreement =
                 "MESSAGE\ndestination:/coordination/links/bundle\nsubscription:1\nmessage-id:1\nack:1/0\ncontent-length:0\n\n\0";
         String body = new String(HexFormat.of().parseHex(GOLDEN), StandardCharsets.ISO_8859_1);
         String fromDialer = "SEND\ndestination:/coordination/links/bundle\ncontent-length:33\n\n" + body + "\0";
@@ -60,13 +60,13 @@ class BundleTests {
                         + body + "\0";
         DialerConversation dialer = new DialerConversation("localhost");
         HubConversation hub = new HubConversation();
-        Hearing atDialer = new Hearing(dialer);
-        Hearing atHub = new Hearing(hub);
-        atHub.read(written(dialer, new Frame.Hello(Greeting.of(Map.of())), new Proof("")));
+        RecordingListener atDialer = new RecordingListener(dialer);
+        RecordingListener atHub = new RecordingListener(hub);
+        atHub.read(encode(dialer, new Frame.Hello(Greeting.of(Map.of())), new Proof("")));
 
-        atDialer.read(written(hub, new Accepted()));
+        atDialer.read(encode(hub, new Accepted()));
         atHub.read(subscribe.getBytes(StandardCharsets.ISO_8859_1));
-        atDialer.read((agree + fromHub).getBytes(StandardCharsets.ISO_8859_1));
+        atDialer.read((agreement + fromHub).getBytes(StandardCharsets.ISO_8859_1));
         atHub.read(fromDialer.getBytes(StandardCharsets.ISO_8859_1));
 
         assertThat(List.of(
@@ -76,9 +76,9 @@ class BundleTests {
                         StandardCharsets.ISO_8859_1
                                 .decode(StompCodec.write(atHub.replies.get(0)))
                                 .toString(),
-                        new String(written(dialer, FRAMES.toArray(Frame[]::new)), StandardCharsets.ISO_8859_1),
-                        new String(written(hub, FRAMES.toArray(Frame[]::new)), StandardCharsets.ISO_8859_1)))
-                .containsExactly(subscribe, agree, fromDialer, fromHub);
+                        new String(encode(dialer, FRAMES.toArray(Frame[]::new)), StandardCharsets.ISO_8859_1),
+                        new String(encode(hub, FRAMES.toArray(Frame[]::new)), StandardCharsets.ISO_8859_1)))
+                .containsExactly(subscribe, agreement, fromDialer, fromHub);
         assertThat(atDialer.frames).endsWith(FRAMES.toArray(Frame[]::new));
         assertThat(atHub.frames).endsWith(FRAMES.toArray(Frame[]::new));
 
@@ -88,45 +88,45 @@ class BundleTests {
         assertThat(atDialer.frames).isEqualTo(FRAMES);
     }
 
-    private static byte[] written(Conversation conversation, Frame... frames) {
-        return Hearing.bytes(
+    private static byte[] encode(Conversation conversation, Frame... frames) {
+        return RecordingListener.bytes(
                 new MessagePacker(conversation).pack(List.of(frames), false).get(0));
     }
 
     @Test
-    void whateverIsSaidArrivesInItsOrder() throws BadInputException {
+    void randomFramesArriveInOrder() throws BadInputException {
         Random random = new Random(2026);
         for (int run = 0; run < 200; run++) {
             List<Frame> frames = new ArrayList<>();
             while (frames.size() < random.nextInt(60)) {
-                frames.add(any(random));
+                frames.add(randomFrame(random));
             }
-            assertThat(arrived(frames)).isEqualTo(frames);
+            assertThat(roundTrip(frames)).isEqualTo(frames);
         }
     }
 
     /** Sends the frames from a dialer to a hub, as bundles and single frames, and returns what the hub receives. */
-    private static List<Frame> arrived(List<Frame> frames) throws BadInputException {
+    private static List<Frame> roundTrip(List<Frame> frames) throws BadInputException {
         DialerConversation dialer = new DialerConversation("localhost");
-        dialer.receive(StompFrame.of(StompCommand.RECEIPT).with("receipt-id", "proof"), new Hearing(dialer));
+        dialer.receive(StompFrame.of(StompCommand.RECEIPT).with("receipt-id", "proof"), new RecordingListener(dialer));
         dialer.receive(
-                StompFrame.of(StompCommand.MESSAGE).with("destination", Bundle.DESTINATION), new Hearing(dialer));
+                StompFrame.of(StompCommand.MESSAGE).with("destination", Bundle.DESTINATION), new RecordingListener(dialer));
         HubConversation hub = new HubConversation();
-        Hearing atHub = new Hearing(hub);
-        hub.receive(StompFrame.of(StompCommand.CONNECT).with("accept-version", "1.2"), new Hearing(hub));
+        RecordingListener atHub = new RecordingListener(hub);
+        hub.receive(StompFrame.of(StompCommand.CONNECT).with("accept-version", "1.2"), new RecordingListener(hub));
         for (StompFrame proof : dialer.toStomp(new Proof(""))) {
-            hub.receive(proof, new Hearing(hub));
+            hub.receive(proof, new RecordingListener(hub));
         }
         hub.toStomp(new Accepted());
         for (MessagePacker.Packed message : new MessagePacker(dialer).pack(frames, false)) {
             assertThat(message.bytes().remaining()).isLessThanOrEqualTo(Limits.HEAD_BYTES + Limits.BODY_BYTES);
-            atHub.read(Hearing.bytes(message));
+            atHub.read(RecordingListener.bytes(message));
         }
-        assertThat(atHub.complaints).isEmpty();
+        assertThat(atHub.errors).isEmpty();
         return atHub.frames;
     }
 
-    private static Frame any(Random random) {
+    private static Frame randomFrame(Random random) {
         return switch (random.nextInt(6)) {
             case 0 -> new Acknowledged(1 + random.nextInt(1_000));
             case 1 -> new Ping(random.nextLong());
@@ -137,7 +137,7 @@ class BundleTests {
     }
 
     @Test
-    void theLongestMessageGoesAlone() {
+    void largestMessageIsNotBundled() {
         Frame longest = new Message(1, MESSAGES, Body.of(new byte[Body.LONGEST]));
 
         assertThat(Bundle.end(List.of(longest, new Acknowledged(1)), 0)).isZero();
@@ -152,9 +152,9 @@ class BundleTests {
         "03, unknown kind",
         "00066c656173657305, truncated body",
     })
-    void whatIsNoBundleIsRefused(String bytes, String why) {
+    void malformedBundleIsRejected(String bytes, String description) {
         assertThatThrownBy(() -> Bundle.read(Body.of(HexFormat.of().parseHex(bytes))))
-                .as(why)
+                .as(description)
                 .isInstanceOf(BadInputException.class);
     }
 

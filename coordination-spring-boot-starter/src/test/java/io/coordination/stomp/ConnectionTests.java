@@ -24,10 +24,10 @@ class ConnectionTests {
     private static final int LARGE = 1 << 20;
 
     private final SocketLoop loop = new SocketLoop();
-    private SocketChannel other;
+    private SocketChannel remote;
     private Connection connection;
 
-    private static final class Ignoring implements Connection.Reader {
+    private static final class NoOpReader implements Connection.Reader {
         @Override
         public void read(ByteBuffer bytes) {}
 
@@ -39,13 +39,13 @@ class ConnectionTests {
     void connect() throws Exception {
         try (ServerSocketChannel server = ServerSocketChannel.open()) {
             server.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-            other = SocketChannel.open(server.getLocalAddress());
+            remote = SocketChannel.open(server.getLocalAddress());
             SocketChannel socket = server.accept();
             socket.configureBlocking(false);
             CompletableFuture<Connection> opened = new CompletableFuture<>();
             loop.execute(() -> {
                 try {
-                    opened.complete(new Connection(loop, socket, socket, "test", false, connection -> new Ignoring()));
+                    opened.complete(new Connection(loop, socket, socket, "test", false, connection -> new NoOpReader()));
                 } catch (IOException e) {
                     opened.completeExceptionally(e);
                 }
@@ -56,7 +56,7 @@ class ConnectionTests {
 
     @AfterEach
     void close() throws IOException {
-        other.close();
+        remote.close();
         loop.close();
     }
 
@@ -80,13 +80,13 @@ class ConnectionTests {
 
     private ByteBuffer read(ByteBuffer bytes) throws IOException {
         while (bytes.hasRemaining()) {
-            assertThat(other.read(bytes)).isNotNegative();
+            assertThat(remote.read(bytes)).isNotNegative();
         }
         return bytes.flip();
     }
 
     @Test
-    void writesThatTheSocketDoesNotTakeWaitInTheirOrder() throws Exception {
+    void pendingWritesKeepTheirOrder() throws Exception {
         Queue<Integer> done = new ConcurrentLinkedQueue<>();
         for (int i = 0; i < 20; i++) {
             int number = i;
@@ -102,7 +102,7 @@ class ConnectionTests {
     }
 
     @Test
-    void writesFromManyThreadsDoNotMix() throws Exception {
+    void concurrentWritesAreNotInterleaved() throws Exception {
         List<Thread> writers = new ArrayList<>();
         for (int writer = 0; writer < 4; writer++) {
             int first = 5_000 * writer;

@@ -23,29 +23,29 @@ class ConversationTests {
 
     private final Conversation dialer = new DialerConversation("localhost");
     private final Conversation hub = new HubConversation();
-    private final Hearing atHub = new Hearing(hub);
-    private final Hearing atDialer = new Hearing(dialer);
+    private final RecordingListener atHub = new RecordingListener(hub);
+    private final RecordingListener atDialer = new RecordingListener(dialer);
     private final Random random = new Random(7);
 
     private void fromDialer(Frame... frames) {
-        carry(dialer, atHub, List.of(frames));
+        transfer(dialer, atHub, List.of(frames));
     }
 
     private void fromHub(Frame... frames) {
-        carry(hub, atDialer, List.of(frames));
+        transfer(hub, atDialer, List.of(frames));
     }
 
-    private void carry(Conversation from, Hearing to, List<Frame> frames) {
+    private void transfer(Conversation from, RecordingListener to, List<Frame> frames) {
         for (MessagePacker.Packed message : new MessagePacker(from).pack(frames, false)) {
-            byte[] bytes = Hearing.bytes(message);
-            int at = 0;
-            while (at < bytes.length) {
-                int piece = Math.min(bytes.length - at, 1 + random.nextInt(random.nextBoolean() ? 3 : 5_000));
-                to.read(java.util.Arrays.copyOfRange(bytes, at, at + piece));
-                at += piece;
+            byte[] bytes = RecordingListener.bytes(message);
+            int offset = 0;
+            while (offset < bytes.length) {
+                int piece = Math.min(bytes.length - offset, 1 + random.nextInt(random.nextBoolean() ? 3 : 5_000));
+                to.read(java.util.Arrays.copyOfRange(bytes, offset, offset + piece));
+                offset += piece;
             }
         }
-        assertThat(to.complaints).isEmpty();
+        assertThat(to.errors).isEmpty();
     }
 
     private void accept() {
@@ -56,7 +56,7 @@ class ConversationTests {
     }
 
     @Test
-    void greetingsAndProofsArriveAsTheyWereWhateverIsInThem() {
+    void greetingsAndProofsSurviveSpecialCharacters() {
         Greeting greeting = Greeting.of(Map.of("node", NASTY, "we:ird \\n\u00fc", "x", "empty", "", NASTY, NASTY));
         Frame hello = new Frame.Hello(greeting);
         Frame welcome = new Frame.Welcome(greeting, "abc+/A==");
@@ -70,7 +70,7 @@ class ConversationTests {
     }
 
     @Test
-    void aFieldCannotBecomeAHeader() {
+    void greetingFieldCannotInjectHeader() {
         StompFrame frame = FrameMapper.withGreeting(
                 StompFrame.of(StompCommand.CONNECT), Greeting.of(Map.of("node", "x:y\\nreceipt:1", "a:b", "c")));
         assertThat(new String(StompCodec.write(frame).array(), java.nio.charset.StandardCharsets.UTF_8))
@@ -78,24 +78,24 @@ class ConversationTests {
     }
 
     @Test
-    void everythingThatIsSaidOverAnAcceptedLinkIsHeardAndInOrder() {
+    void allFramesArriveInOrderOnAcceptedLink() {
         accept();
         atHub.frames.clear();
         atDialer.frames.clear();
         List<Frame> up = new ArrayList<>();
         List<Frame> down = new ArrayList<>();
         for (int i = 0; i < 3_000; i++) {
-            up.add(anything());
-            down.add(anything());
+            up.add(randomFrame());
+            down.add(randomFrame());
         }
-        carry(dialer, atHub, up);
-        carry(hub, atDialer, down);
+        transfer(dialer, atHub, up);
+        transfer(hub, atDialer, down);
         assertThat(atHub.frames).isEqualTo(up);
         assertThat(atDialer.frames).isEqualTo(down);
         assertThat(atHub.replies).isEmpty();
     }
 
-    private Frame anything() {
+    private Frame randomFrame() {
         return switch (random.nextInt(6)) {
             case 0 -> new Frame.Acknowledged(1 + random.nextInt(1_000_000));
             case 1 -> new Frame.Ping(random.nextLong());
@@ -113,7 +113,7 @@ class ConversationTests {
     }
 
     @Test
-    void theLargestMessageFits() {
+    void largestMessageFits() {
         accept();
         fromDialer(new Frame.Message(Long.MAX_VALUE, new Destination("d".repeat(32)), Body.of(new byte[Body.LONGEST])));
         fromHub(new Frame.Message(Long.MAX_VALUE, new Destination("d".repeat(32)), Body.of(new byte[Body.LONGEST])));
@@ -122,7 +122,7 @@ class ConversationTests {
     }
 
     @Test
-    void aLongReasonIsCutSoThatItIsReadBeforeAcceptance() {
+    void longReasonIsTruncatedBeforeAcceptance() {
         fromDialer(new Frame.Hello(Greeting.of(Map.of())));
         fromHub(new Frame.Refused("\ud83d\ude00".repeat(5_000)));
         assertThat(((Frame.Refused) atDialer.frames.get(0)).reason())
@@ -130,7 +130,7 @@ class ConversationTests {
     }
 
     @Test
-    void framesAreCoalescedUpToTheLimitAndALargerOneGoesAlone() {
+    void framesAreCoalescedUpToTheSizeLimit() {
         accept();
         List<Frame> frames = new ArrayList<>();
         for (int i = 0; i < 200; i++) {
@@ -148,14 +148,14 @@ class ConversationTests {
 
     @ParameterizedTest
     @ValueSource(strings = {"ping", "pong", "proof", "refused"})
-    void namesOfTheLinkItselfAreNoReceivers(String name) {
+    void reservedDestinationNamesAreRejected(String name) {
         assertThatThrownBy(() -> dialer.toStomp(TestEnd.message(0, name, "x")))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("reserved");
     }
 
     @Test
-    void whatAnEndNeverSaysIsRefused() {
+    void invalidOutgoingFramesAreRejected() {
         assertThatThrownBy(() -> dialer.toStomp(new Frame.Accepted())).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> dialer.toStomp(new Frame.Welcome(Greeting.of(Map.of()), "")))
                 .isInstanceOf(IllegalArgumentException.class);
@@ -169,7 +169,7 @@ class ConversationTests {
     }
 
     @Test
-    void aGreetingThatIsTooLargeIsNotSent() {
+    void oversizedGreetingIsNotSent() {
         Map<String, String> fields = Map.of("a", "x".repeat(1_024), "b", "\u20ac".repeat(1_024));
         assertThatThrownBy(() -> new MessagePacker(dialer).pack(List.of(new Frame.Hello(Greeting.of(fields))), false))
                 .isInstanceOf(IllegalArgumentException.class)
@@ -177,32 +177,32 @@ class ConversationTests {
     }
 
     @Test
-    void beforeAcceptanceFramesAreCountedAndSmall() {
+    void frameCountAndSizeAreLimitedBeforeAcceptance() {
         fromDialer(new Frame.Hello(Greeting.of(Map.of())));
         String send = "SEND\ndestination:/coordination/d\n\nx\0";
         for (int i = 2; i <= Limits.FRAMES_BEFORE_ACCEPTANCE; i++) {
             atHub.read(bytes(send));
         }
-        assertThat(atHub.complaints).isEmpty();
+        assertThat(atHub.errors).isEmpty();
         atHub.read(bytes(send + send));
-        assertThat(atHub.complaints).hasSize(1).first().asString().startsWith(Cause.TOO_MANY.name());
+        assertThat(atHub.errors).hasSize(1).first().asString().startsWith(Cause.TOO_MANY.name());
 
-        Hearing another = new Hearing(new HubConversation());
+        RecordingListener another = new RecordingListener(new HubConversation());
         another.read(bytes("SEND\ndestination:/coordination/d\ncontent-length:8193\n\n"));
-        assertThat(another.complaints).hasSize(1).first().asString().startsWith(Cause.TOO_LARGE.name());
+        assertThat(another.errors).hasSize(1).first().asString().startsWith(Cause.TOO_LARGE.name());
 
-        Hearing third = new Hearing(new DialerConversation("x"));
+        RecordingListener third = new RecordingListener(new DialerConversation("x"));
         third.read(bytes("ERROR\n\n" + "x".repeat(9_000)));
-        assertThat(third.complaints).hasSize(1).first().asString().startsWith(Cause.TOO_LARGE.name());
+        assertThat(third.errors).hasSize(1).first().asString().startsWith(Cause.TOO_LARGE.name());
     }
 
     @Test
-    void afterMalformedInputNothingIsRead() {
+    void readingStopsAfterMalformedInput() {
         accept();
         atHub.frames.clear();
         atHub.read(bytes("NONSENSE\n\n\0SEND\ndestination:/coordination/d\n\nx\0"));
         atHub.read(bytes("SEND\ndestination:/coordination/d\n\nx\0"));
-        assertThat(atHub.complaints).hasSize(1);
+        assertThat(atHub.errors).hasSize(1);
         assertThat(atHub.frames).isEmpty();
     }
 
@@ -220,21 +220,21 @@ class ConversationTests {
                 "MESSAGE\ndestination:/coordination/proof\n\n\0",
                 "SEND\ndestination:/coordination/d\n\n\0"
             })
-    void theDialerComplainsOfWhatAHubDoesNotSay(String frame) {
+    void dialerRejectsInvalidHubFrames(String frame) {
         atDialer.read(bytes(frame));
-        assertThat(atDialer.complaints).hasSize(1);
+        assertThat(atDialer.errors).hasSize(1);
         assertThat(atDialer.frames).isEmpty();
     }
 
     @Test
-    void anErrorWithoutABodyHasItsReasonInTheHeader() {
+    void errorWithoutBodyTakesReasonFromHeader() {
         atDialer.read(bytes("ERROR\nmessage:one\\ntwo\n\n\0ERROR\n\n\0"));
         assertThat(atDialer.frames)
                 .containsExactly(new Frame.Refused("one?two"), new Frame.Refused("no reason was given"));
     }
 
     @Test
-    void theReasonOfTheOtherEndCannotForgeALogLine() {
+    void remoteReasonCannotForgeLogLine() {
         accept();
         Frame forged = new Frame.Refused("bye\r\nERROR\u2028forged\u202e\0");
         fromDialer(forged);
@@ -245,12 +245,12 @@ class ConversationTests {
     }
 
     @Test
-    void aBundleBeforeAcceptanceIsRefused() {
+    void bundleBeforeAcceptanceIsRejected() {
         fromDialer(new Frame.Hello(Greeting.of(Map.of())));
         atHub.read(bytes("SEND\ndestination:" + Bundle.DESTINATION + "\n\n\0"));
         atDialer.read(bytes("MESSAGE\ndestination:" + Bundle.DESTINATION + "\n\n\0"));
 
-        assertThat(List.of(atHub.complaints, atDialer.complaints))
+        assertThat(List.of(atHub.errors, atDialer.errors))
                 .allSatisfy(complaints ->
                         assertThat(complaints).singleElement().asString().contains("A bundle must not"));
     }

@@ -51,39 +51,39 @@ class DialerTests {
     private TestEnd accepted(TestHub hub) {
         TestEnd end = dial(hub.address());
         end.pipe();
-        end.say(new Frame.Hello(Greeting.of(Map.of("node", "a"))));
+        end.send(new Frame.Hello(Greeting.of(Map.of("node", "a"))));
         assertThat(end.next()).isEqualTo(new Frame.Welcome(TestEnd.HUB, ""));
         assertThat(end.next()).isEqualTo(new Frame.Accepted());
         return end;
     }
 
     @Test
-    void everyKindOfFrameArrivesBothWaysAsItWasAndInOrder() {
+    void allFrameKindsArriveIntactAndInOrderBothWays() {
         try (TestHub hub = TestHub.trusting()) {
-            TestEnd here = accepted(hub);
-            TestEnd there = hub.nextEnd();
-            there.next();
-            there.next();
+            TestEnd local = accepted(hub);
+            TestEnd remote = hub.nextEnd();
+            remote.next();
+            remote.next();
             Random random = new Random(11);
             List<Frame> up = new ArrayList<>();
             List<Frame> down = new ArrayList<>();
             for (int i = 0; i < 500; i++) {
-                up.add(anything(random));
-                down.add(anything(random));
-                here.say(up.get(i));
-                there.say(down.get(i));
+                up.add(randomFrame(random));
+                down.add(randomFrame(random));
+                local.send(up.get(i));
+                remote.send(down.get(i));
             }
-            up.forEach(frame -> assertThat(there.next()).isEqualTo(frame));
-            down.forEach(frame -> assertThat(nextButAnswers(here)).isEqualTo(frame));
-            assertThat(there.complaints).isEmpty();
-            assertThat(here.complaints).isEmpty();
+            up.forEach(frame -> assertThat(remote.next()).isEqualTo(frame));
+            down.forEach(frame -> assertThat(nextIgnoringAutoReplies(local)).isEqualTo(frame));
+            assertThat(remote.violations).isEmpty();
+            assertThat(local.violations).isEmpty();
         }
     }
 
     /**
      * The test hub automatically replies to pings and data. Those replies are recognized by their content, and skipped.
      */
-    private static Frame nextButAnswers(TestEnd end) {
+    private static Frame nextIgnoringAutoReplies(TestEnd end) {
         while (true) {
             Frame next = end.next();
             boolean answer = next instanceof Frame.Pong pong && pong.wallMicros() == 7
@@ -94,7 +94,7 @@ class DialerTests {
         }
     }
 
-    private static Frame anything(Random random) {
+    private static Frame randomFrame(Random random) {
         return switch (random.nextInt(5)) {
             case 0 -> new Frame.Acknowledged(1_000_000 + random.nextInt(1_000));
             case 1 -> new Frame.Ping(random.nextLong());
@@ -109,14 +109,14 @@ class DialerTests {
     }
 
     @Test
-    void aSlowServerOfNamesHoldsUpOnlyTheHostsThatItIsAskedFor() {
-        CountDownLatch answers = new CountDownLatch(1);
+    void slowDnsLookupDoesNotDelayOtherHosts() {
+        CountDownLatch dnsResponds = new CountDownLatch(1);
         SocketLoop loop = new SocketLoop();
         Dialer slow = new Dialer(
                 () -> null,
                 host -> {
                     if (!host.equals("localhost")) {
-                        answers.await();
+                        dnsResponds.await();
                         throw new UnknownHostException(host);
                     }
                     return InetAddress.getLoopbackAddress();
@@ -124,16 +124,16 @@ class DialerTests {
                 new PendingConnections((cause, reason, remote) -> {}),
                 loop);
         try (TestHub hub = TestHub.trusting()) {
-            TestEnd away = TestEnd.dialing();
+            TestEnd unresolved = TestEnd.dialing();
             for (int i = 0; i < 4; i++) {
-                slow.dial(URI.create("ws://box-" + i + ":8090"), away);
+                slow.dial(URI.create("ws://box-" + i + ":8090"), unresolved);
             }
-            TestEnd here = TestEnd.dialing();
-            slow.dial(hub.address(), here);
+            TestEnd local = TestEnd.dialing();
+            slow.dial(hub.address(), local);
 
-            assertThat(here.pipe().remote()).isEqualTo(hub.door().toString());
-            answers.countDown();
-            assertThat(away.end()).contains("there is no host named box-");
+            assertThat(local.pipe().remote()).isEqualTo(hub.endpoint().toString());
+            dnsResponds.countDown();
+            assertThat(unresolved.end()).contains("there is no host named box-");
         } finally {
             slow.close();
             loop.close();
@@ -141,102 +141,102 @@ class DialerTests {
     }
 
     @Test
-    void bothEndsKnowWhereTheOtherIs() {
+    void bothEndsKnowTheRemoteAddress() {
         try (TestHub hub = TestHub.trusting()) {
-            TestEnd here = accepted(hub);
-            assertThat(here.pipe().remote()).isEqualTo(hub.door().toString());
+            TestEnd local = accepted(hub);
+            assertThat(local.pipe().remote()).isEqualTo(hub.endpoint().toString());
             assertThat(hub.nextEnd().pipe().remote()).startsWith("127.0.0.1:");
-            assertThat(here.pipe().isMutuallyAuthenticated()).isFalse();
+            assertThat(local.pipe().isMutuallyAuthenticated()).isFalse();
         }
     }
 
     @Test
-    void closingFromEitherSideIsToldToBothOnceAndLast() {
+    void closeIsReportedOnceToBothEnds() {
         try (TestHub hub = TestHub.trusting()) {
-            TestEnd here = accepted(hub);
-            TestEnd there = hub.nextEnd();
-            here.pipe().close();
-            here.pipe().close();
-            assertThat(here.end()).isEqualTo("closed locally");
-            assertThat(there.end()).isEqualTo("the other end closed it");
+            TestEnd local = accepted(hub);
+            TestEnd remote = hub.nextEnd();
+            local.pipe().close();
+            local.pipe().close();
+            assertThat(local.end()).isEqualTo("closed locally");
+            assertThat(remote.end()).isEqualTo("the other end closed it");
 
             TestEnd second = accepted(hub);
-            TestEnd secondThere = hub.nextEnd();
-            secondThere.pipe().close();
-            assertThat(secondThere.end()).isEqualTo("closed locally");
+            TestEnd secondRemote = hub.nextEnd();
+            secondRemote.pipe().close();
+            assertThat(secondRemote.end()).isEqualTo("closed locally");
             assertThat(second.end()).isEqualTo("the other end closed it");
 
-            assertThat(List.of(here, there, second, secondThere))
-                    .allSatisfy(end -> assertThat(end.toldAfterTheEnd).hasValue(0));
+            assertThat(List.of(local, remote, second, secondRemote))
+                    .allSatisfy(end -> assertThat(end.callbacksAfterClose).hasValue(0));
         }
     }
 
     @Test
-    void whatWasWrittenBeforeCloseArrives() {
+    void framesWrittenBeforeCloseArrive() {
         try (TestHub hub = TestHub.trusting()) {
-            TestEnd here = accepted(hub);
-            TestEnd there = hub.nextEnd();
-            there.next();
-            there.next();
-            here.pipe().write(List.of(TestEnd.message(0, "d", "last words"), new Frame.Refused("enough")), () -> {});
-            here.pipe().close();
-            assertThat(there.next()).isEqualTo(TestEnd.message(0, "d", "last words"));
-            assertThat(there.next()).isEqualTo(new Frame.Refused("enough"));
-            there.end();
+            TestEnd local = accepted(hub);
+            TestEnd remote = hub.nextEnd();
+            remote.next();
+            remote.next();
+            local.pipe().write(List.of(TestEnd.message(0, "d", "last words"), new Frame.Refused("enough")), () -> {});
+            local.pipe().close();
+            assertThat(remote.next()).isEqualTo(TestEnd.message(0, "d", "last words"));
+            assertThat(remote.next()).isEqualTo(new Frame.Refused("enough"));
+            remote.end();
         }
     }
 
     @Test
-    void aThreadThatWasInterruptedWritesAllTheSame() {
+    void interruptedThreadCanStillWrite() {
         try (TestHub hub = TestHub.trusting()) {
-            TestEnd here = accepted(hub);
-            TestEnd there = hub.nextEnd();
-            there.next();
-            there.next();
+            TestEnd local = accepted(hub);
+            TestEnd remote = hub.nextEnd();
+            remote.next();
+            remote.next();
             Thread.currentThread().interrupt();
-            here.say(TestEnd.message(0, "d", "from an interrupted thread"));
+            local.send(TestEnd.message(0, "d", "from an interrupted thread"));
             assertThat(Thread.interrupted()).isTrue();
-            assertThat(there.next()).isEqualTo(TestEnd.message(0, "d", "from an interrupted thread"));
-            here.say(TestEnd.message(0, "d", "and after it"));
-            assertThat(there.next()).isEqualTo(TestEnd.message(0, "d", "and after it"));
+            assertThat(remote.next()).isEqualTo(TestEnd.message(0, "d", "from an interrupted thread"));
+            local.send(TestEnd.message(0, "d", "and after it"));
+            assertThat(remote.next()).isEqualTo(TestEnd.message(0, "d", "and after it"));
         }
     }
 
     @Test
-    void whatCannotBeSaidClosesThePipeWithTheReasonForBoth() {
+    void invalidFrameClosesPipeWithReasonAtBothEnds() {
         try (TestHub hub = TestHub.trusting()) {
-            TestEnd here = accepted(hub);
-            here.pipe().write(List.of(new Frame.Accepted()), () -> {});
-            assertThat(here.end()).contains("must not send Accepted");
+            TestEnd local = accepted(hub);
+            local.pipe().write(List.of(new Frame.Accepted()), () -> {});
+            assertThat(local.end()).contains("must not send Accepted");
             assertThat(hub.nextEnd().end()).contains("must not send Accepted");
         }
     }
 
     @Test
-    void closingTheTransportClosesAllPipesAndCanBeRepeated() {
+    void closingTransportClosesAllPipesAndIsIdempotent() {
         TestHub hub = TestHub.trusting();
-        TestEnd here = accepted(hub);
-        TestEnd there = hub.nextEnd();
+        TestEnd local = accepted(hub);
+        TestEnd remote = hub.nextEnd();
         hub.close();
         hub.close();
-        assertThat(there.end.isDone()).isTrue();
-        here.end();
-        assertThat(dial(hub.door()).end()).contains("nothing is listening at");
+        assertThat(remote.end.isDone()).isTrue();
+        local.end();
+        assertThat(dial(hub.endpoint()).end()).contains("nothing is listening at");
     }
 
     @Test
-    void closingTheDialersTransportClosesItsPipes() {
+    void closingDialerTransportClosesItsPipes() {
         try (TestHub hub = TestHub.trusting()) {
-            TestEnd here = accepted(hub);
+            TestEnd local = accepted(hub);
             dialer.close();
-            assertThat(here.end()).isEqualTo("closed locally");
+            assertThat(local.end()).isEqualTo("closed locally");
             assertThat(hub.nextEnd().end()).isEqualTo("the other end closed it");
             assertThat(dial(hub.address()).end()).contains("transport is closed");
         }
     }
 
     @Test
-    void anOwnPathIsKept() {
+    void customPathIsPreserved() {
         try (TestHub hub = TestHub.trusting()) {
             TestEnd end = dial(hub.address().resolve("/elsewhere"));
             assertThat(end.end())
@@ -250,12 +250,12 @@ class DialerTests {
 
     @Test
     void unreachableAddressesAreExplained() throws IOException {
-        int free;
+        int freePort;
         try (ServerSocket taken = new ServerSocket(0)) {
-            free = taken.getLocalPort();
+            freePort = taken.getLocalPort();
         }
-        assertThat(dial(URI.create("ws://localhost:" + free)).end())
-                .contains("nothing is listening at ws://localhost:" + free)
+        assertThat(dial(URI.create("ws://localhost:" + freePort)).end())
+                .contains("nothing is listening at ws://localhost:" + freePort)
                 .contains("check that the instance is running");
         assertThat(dial(URI.create("ws://no-such-host.invalid:7000")).end())
                 .contains("there is no host named no-such-host.invalid");
@@ -263,7 +263,7 @@ class DialerTests {
 
     @ParameterizedTest
     @ValueSource(strings = {"http://localhost:1", "localhost:7000", "ws:///x", "ws://under_score:70000000", "x"})
-    void whatIsNoAddressIsExplained(String address) {
+    void invalidAddressIsExplained(String address) {
         assertThat(dial(URI.create(address)).end()).contains("it must have the form ws://host:port");
     }
 
@@ -277,21 +277,21 @@ class DialerTests {
             HTTP/1.1 302 Away                   | responded with 302 instead of a WebSocket
             SSH-2.0-OpenSSH_9.2                 | did not respond like a hub
             """)
-    void whatIsNoHubIsExplained(String statusLine, String words) throws IOException {
+    void responseFromNonHubIsExplained(String statusLine, String expectedMessage) throws IOException {
         try (ServerSocket server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
             TestEnd end = dial(URI.create("ws://localhost:" + server.getLocalPort()));
             try (Socket socket = server.accept();
                     OutputStream out = socket.getOutputStream()) {
                 out.write((statusLine + "\r\nContent-Length: 0\r\n\r\n").getBytes(StandardCharsets.US_ASCII));
                 out.flush();
-                assertThat(end.end()).contains(words).contains("localhost:" + server.getLocalPort());
-                assertThat(end.told).hasValue(1);
+                assertThat(end.end()).contains(expectedMessage).contains("localhost:" + server.getLocalPort());
+                assertThat(end.callbackCount).hasValue(1);
             }
         }
     }
 
     @Test
-    void aWebSocketThatSpeaksNoStompIsExplained() throws Exception {
+    void webSocketWithoutStompIsExplained() throws Exception {
         try (ServerSocket server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
             TestEnd end = dial(URI.create("ws://localhost:" + server.getLocalPort()));
             try (Socket socket = server.accept()) {
@@ -308,16 +308,16 @@ class DialerTests {
                         + "Sec-WebSocket-Accept: " + Base64.getEncoder().encodeToString(digest) + "\r\n\r\n";
                 socket.getOutputStream().write(answer.getBytes(StandardCharsets.US_ASCII));
                 assertThat(end.end()).contains("is a WebSocket endpoint, but does not support STOMP 1.2");
-                assertThat(end.told).hasValue(1);
+                assertThat(end.callbackCount).hasValue(1);
             }
         }
     }
 
     @Test
-    void aServerThatHangsUpIsExplained() throws IOException {
+    void serverThatClosesTheConnectionIsExplained() throws IOException {
         try (ServerSocket server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
-            Thread rude = new Thread(() -> hangUp(server));
-            rude.start();
+            Thread closer = new Thread(() -> hangUp(server));
+            closer.start();
             TestEnd end = dial(URI.create("ws://localhost:" + server.getLocalPort()));
             assertThat(end.end()).contains("did not respond like a hub");
         }
@@ -335,7 +335,7 @@ class DialerTests {
     }
 
     @Test
-    void aServerThatSaysNothingIsGivenUp() throws IOException {
+    void unresponsiveServerTimesOut() throws IOException {
         try (ServerSocket server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
             TestEnd end = dial(URI.create("ws://localhost:" + server.getLocalPort()));
             try (Socket silent = server.accept()) {
@@ -350,7 +350,7 @@ class DialerTests {
     }
 
     @Test
-    void aPortIsFreeWhenCloseReturns() {
+    void portIsFreeWhenCloseReturns() {
         int port = FreePort.find();
         for (int i = 0; i < 20; i++) {
             try (StompTransport transport = new StompTransport(
@@ -362,7 +362,7 @@ class DialerTests {
     }
 
     @Test
-    void aPortInUseIsExplained() throws IOException {
+    void portInUseIsExplained() throws IOException {
         try (ServerSocket taken = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
                 StompTransport transport = new StompTransport(
                         new StompTransport.Settings(taken.getLocalPort(), InetAddress.getLoopbackAddress(), null),

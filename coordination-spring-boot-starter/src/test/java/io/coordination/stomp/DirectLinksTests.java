@@ -19,7 +19,7 @@ class DirectLinksTests {
         "ws://shop:70000, ",
         "mailto:shop, "
     })
-    void aRegistrationSuppliesOnlyAHostAndAPort(URI registered, URI dialed) {
+    void onlyHostAndPortOfRegistrationAreUsed(URI registered, URI dialed) {
         StompTransport transport = new StompTransport(StompTransport.Settings.ofPort(0), (cause, reason, remote) -> {});
         try (DirectLinks links = new DirectLinks(transport, null)) {
             assertThat(links.toDial(List.of(registered))).isEqualTo(dialed == null ? List.of() : List.of(dialed));

@@ -47,17 +47,17 @@ class FuzzTests {
             + "SUBSCRIBE\nid:s\ndestination:/coordination/*\nack:client\n\n\0";
 
     private final List<byte[]> corpus = NastyFrames.all();
-    private final Map<String, Integer> census = new TreeMap<>();
+    private final Map<String, Integer> eventCounts = new TreeMap<>();
 
     /** Reads input, and records all resulting events. */
-    private static final class Reading implements Conversation.Listener {
+    private static final class RecordingReader implements Conversation.Listener {
 
         final List<Object> events = new ArrayList<>();
         final Conversation conversation;
         final FrameReader reader;
-        boolean deaf;
+        boolean hasStopped;
 
-        Reading(Conversation conversation) {
+        RecordingReader(Conversation conversation) {
             this.conversation = conversation;
             this.reader = new FrameReader(conversation, this);
         }
@@ -71,15 +71,15 @@ class FuzzTests {
         void checkRetainedMemory() {
             // The size of the buffer for the largest frame is a power of two
             int frame = conversation.isAccepted() ? 3 * Limits.BODY_BYTES : 2 * Limits.BYTES_BEFORE_ACCEPTANCE;
-            assertThat(Reachable.from(reader, this).bytes()).isLessThan(frame + SMALL_OBJECTS_BYTES);
+            assertThat(ReachableObjects.from(reader, this).bytes()).isLessThan(frame + SMALL_OBJECTS_BYTES);
         }
 
         @Override
         public void malformed(Cause cause, String reason) {
-            assertThat(deaf).as("an error was reported after a fatal error").isFalse();
+            assertThat(hasStopped).as("an error was reported after a fatal error").isFalse();
             assertThat(reason).isNotBlank().hasSizeLessThan(600);
             assertThat(reason).isEqualTo(LogText.of(reason));
-            deaf = cause != Cause.DESTINATION;
+            hasStopped = cause != Cause.DESTINATION;
             conversation
                     .toStomp(new Frame.Refused(reason))
                     .forEach(frame -> assertThat(StompCodec.write(frame).array())
@@ -89,7 +89,7 @@ class FuzzTests {
 
         @Override
         public void received(List<Frame> frames) {
-            assertThat(deaf).isFalse();
+            assertThat(hasStopped).isFalse();
             frames.forEach(frame -> {
                 if (frame instanceof Frame.Refused refused) {
                     assertThat(refused.reason()).isEqualTo(LogText.of(refused.reason()));
@@ -105,8 +105,8 @@ class FuzzTests {
         }
 
         @Override
-        public void beat(Duration interval) {
-            assertThat(interval).isBetween(Limits.SHORTEST_HEART_BEAT, Limits.LONGEST_HEART_BEAT);
+        public void startHeartbeats(Duration interval) {
+            assertThat(interval).isBetween(Limits.MIN_HEART_BEAT, Limits.MAX_HEART_BEAT);
         }
 
         @Override
@@ -115,44 +115,44 @@ class FuzzTests {
         }
     }
 
-    private Reading hub() {
-        return new Reading(new HubConversation());
+    private RecordingReader hub() {
+        return new RecordingReader(new HubConversation());
     }
 
-    private Reading acceptedHub() {
-        Reading hub = hub();
+    private RecordingReader acceptedHub() {
+        RecordingReader hub = hub();
         byte[] handshake = (CONNECT + PROVE).getBytes(StandardCharsets.UTF_8);
         hub.read(handshake, 0, handshake.length);
         hub.conversation.toStomp(new Frame.Accepted());
         return hub;
     }
 
-    private Reading dialer() {
-        return new Reading(new DialerConversation("x"));
+    private RecordingReader dialer() {
+        return new RecordingReader(new DialerConversation("x"));
     }
 
-    private Reading acceptedDialer() {
-        Reading dialer = dialer();
+    private RecordingReader acceptedDialer() {
+        RecordingReader dialer = dialer();
         byte[] receipt = "RECEIPT\nreceipt-id:proof\n\n\0".getBytes(StandardCharsets.UTF_8);
         dialer.read(receipt, 0, receipt.length);
         return dialer;
     }
 
-    private final List<Supplier<Reading>> states =
+    private final List<Supplier<RecordingReader>> states =
             List.of(this::hub, this::acceptedHub, this::dialer, this::acceptedDialer);
 
     @Test
-    void nastyFramesAreReadAlikeHoweverTheyArrive() {
+    void malformedFramesParseTheSameInAnyFragmentation() {
         Random random = new Random(SEED);
         corpus.forEach(input -> states.forEach(state -> check(input, state, random)));
     }
 
     @Test
-    void mutatedInputIsReadAlikeHoweverItArrives() {
+    void mutatedInputParsesTheSameInAnyFragmentation() {
         Random random = new Random(SEED);
         for (int i = 0; i < INPUTS; i++) {
             byte[] input = input(random);
-            Supplier<Reading> state = states.get(random.nextInt(states.size()));
+            Supplier<RecordingReader> state = states.get(random.nextInt(states.size()));
             try {
                 check(input, state, random);
             } catch (AssertionError | RuntimeException e) {
@@ -160,14 +160,14 @@ class FuzzTests {
                         "Input " + i + " of seed " + SEED + ": " + new String(input, StandardCharsets.ISO_8859_1), e);
             }
         }
-        LOG.info("{} inputs produced {}", INPUTS, census);
+        LOG.info("{} inputs produced {}", INPUTS, eventCounts);
         // Fuzzing that always fails at the first byte would find nothing
-        assertThat(census.keySet()).contains("Message", "Hello", "Refused", "Acknowledged", "Ping", "Pong", "Welcome");
-        assertThat(census.keySet()).contains("MALFORMED", "TOO_LARGE", "TOO_MANY", "DESTINATION", "VERSION");
+        assertThat(eventCounts.keySet()).contains("Message", "Hello", "Refused", "Acknowledged", "Ping", "Pong", "Welcome");
+        assertThat(eventCounts.keySet()).contains("MALFORMED", "TOO_LARGE", "TOO_MANY", "DESTINATION", "VERSION");
     }
 
     @Test
-    void aHubRetainsLittleForOpenConnectionsAndNothingForClosedOnes() throws Exception {
+    void hubMemoryIsBoundedAndFreedOnClose() throws Exception {
         Random random = new Random(SEED);
         try (SocketLoop loop = new SocketLoop()) {
             RefusalListener ignored = (cause, reason, remote) -> {};
@@ -179,14 +179,14 @@ class FuzzTests {
                     clients.add(new BareClient(hub.port, connectionInput(random)));
                 }
                 // The hub accepts connections in order, so it has read the others when it responds to this one
-                BareClient.answerTo(hub.port, "GET / HTTP/1.1\r\n\r\n");
+                BareClient.responseTo(hub.port, "GET / HTTP/1.1\r\n\r\n");
                 assertThat(onLoop(loop, () -> sizesOfConnections(hub, loop)))
                         .as("round %d of seed %d", round, SEED)
                         .allMatch(bytes -> bytes < MemoryBoundTests.CONNECTION_BYTES);
                 for (BareClient client : clients) {
                     client.close();
                 }
-                Supplier<List<Connection>> retained = () -> Reachable.from(hub).all(Connection.class);
+                Supplier<List<Connection>> retained = () -> ReachableObjects.from(hub).all(Connection.class);
                 Awaitility.await()
                         .pollInterval(Duration.ofMillis(1))
                         .until(() -> onLoop(loop, retained).stream().allMatch(Connection::isClosed));
@@ -199,19 +199,19 @@ class FuzzTests {
     }
 
     private static List<Long> sizesOfConnections(Hub hub, SocketLoop loop) {
-        Reachable all = Reachable.from(hub);
+        ReachableObjects all = ReachableObjects.from(hub);
         assertThat(all.all(ByteBuffer.class))
                 .filteredOn(ByteBuffer::isDirect)
                 .as("the loop's buffer")
                 .hasSize(1);
         return all.all(Connection.class).stream()
-                .map(connection -> Reachable.from(connection, hub, loop).bytes())
+                .map(connection -> ReachableObjects.from(connection, hub, loop).bytes())
                 .toList();
     }
 
     /** Runs a query on the loop, after all pending tasks. */
-    private static <T> T onLoop(SocketLoop loop, Supplier<T> look) {
-        return CompletableFuture.supplyAsync(look, loop).join();
+    private static <T> T onLoop(SocketLoop loop, Supplier<T> query) {
+        return CompletableFuture.supplyAsync(query, loop).join();
     }
 
     /** Returns an upgrade request followed by messages, each of which may be corrupted. */
@@ -231,24 +231,24 @@ class FuzzTests {
                 : new String(mutated(bytes.getBytes(StandardCharsets.ISO_8859_1), random), StandardCharsets.ISO_8859_1);
     }
 
-    private void check(byte[] input, Supplier<Reading> state, Random random) {
-        Reading whole = state.get();
+    private void check(byte[] input, Supplier<RecordingReader> state, Random random) {
+        RecordingReader whole = state.get();
         whole.read(input, 0, input.length);
-        Reading pieces = state.get();
-        int most = 1 + random.nextInt(40);
+        RecordingReader pieces = state.get();
+        int maxPieceSize = 1 + random.nextInt(40);
         for (int at = 0; at < input.length; ) {
-            int end = Math.min(input.length, at + 1 + random.nextInt(most));
+            int end = Math.min(input.length, at + 1 + random.nextInt(maxPieceSize));
             pieces.read(input, at, end);
             at = end;
         }
         pieces.checkRetainedMemory();
         assertThat(pieces.events).isEqualTo(whole.events);
         whole.events.forEach(this::count);
-        whole.events.forEach(this::sayAgain);
+        whole.events.forEach(this::assertRoundTrip);
     }
 
     private void count(Object event) {
-        census.merge(
+        eventCounts.merge(
                 event instanceof String text
                         ? text.substring(0, (text + " ").indexOf(' '))
                         : event.getClass().getSimpleName(),
@@ -257,15 +257,15 @@ class FuzzTests {
     }
 
     /** Verifies that a parsed frame can be encoded, and is then parsed as the same frame. */
-    private void sayAgain(Object event) {
+    private void assertRoundTrip(Object event) {
         if (event instanceof Frame.Message || event instanceof Frame.Ping || event instanceof Frame.Pong) {
-            Reading again = acceptedHub();
-            again.events.clear();
+            RecordingReader reread = acceptedHub();
+            reread.events.clear();
             for (MessagePacker.Packed message :
                     new MessagePacker(new DialerConversation("x")).pack(List.of((Frame) event), false)) {
-                again.read(Hearing.bytes(message), 0, message.bytes().limit());
+                reread.read(RecordingListener.bytes(message), 0, message.bytes().limit());
             }
-            assertThat(again.events).containsExactly(event);
+            assertThat(reread.events).containsExactly(event);
         } else if (event instanceof Frame.Hello hello) {
             StompFrame connect = FrameMapper.withGreeting(StompFrame.of(StompCommand.CONNECT), hello.greeting());
             assertThat(greetingIn(connect)).isEqualTo(hello.greeting());
@@ -274,7 +274,7 @@ class FuzzTests {
 
     private static Greeting greetingIn(StompFrame frame) {
         try {
-            return FrameMapper.greetingIn(frame);
+            return FrameMapper.readGreeting(frame);
         } catch (BadInputException e) {
             throw new AssertionError(e);
         }
@@ -349,9 +349,9 @@ class FuzzTests {
         return joined.toByteArray();
     }
 
-    private static int indexOf(byte[] bytes, byte wanted) {
+    private static int indexOf(byte[] bytes, byte target) {
         for (int i = 0; i < bytes.length; i++) {
-            if (bytes[i] == wanted) {
+            if (bytes[i] == target) {
                 return i;
             }
         }

@@ -68,7 +68,7 @@ class GoldenFramesTests {
             new Refused("it is shutting down: \u00e9"));
 
     @Test
-    void framesAreWrittenAsEver() throws Exception {
+    void encodingMatchesGoldenFrames() throws Exception {
         Map<String, String> written = written();
         Map<String, String> golden = golden();
         assertThat(written).containsOnlyKeys(golden.keySet());
@@ -82,11 +82,11 @@ class GoldenFramesTests {
     @Test
     void framesOfEarlierReleasesAreRead() throws Exception {
         Map<String, String> golden = golden();
-        List<Frame> byHub = decodeAll(golden, "dialer", new HubConversation());
-        List<Frame> byDialer = decodeAll(golden, "hub", new DialerConversation("localhost"));
+        List<Frame> receivedByHub = decodeAll(golden, "dialer", new HubConversation());
+        List<Frame> receivedByDialer = decodeAll(golden, "hub", new DialerConversation("localhost"));
 
-        assertThat(byHub).containsExactlyElementsOf(DIALER.values());
-        assertThat(byDialer).containsExactlyElementsOf(HUB.values());
+        assertThat(receivedByHub).containsExactlyElementsOf(DIALER.values());
+        assertThat(receivedByDialer).containsExactlyElementsOf(HUB.values());
     }
 
     private Map<String, String> written() throws Exception {
@@ -95,38 +95,38 @@ class GoldenFramesTests {
         Map<String, String> written = new LinkedHashMap<>();
         // The hub must have received the subscription and the proof before it can respond to them
         for (Frame frame : DIALER.values()) {
-            hear(hub, say(dialer, frame), new ArrayList<>());
-            written.put("dialer " + name(frame, written, "dialer "), escaped(say(dialer, frame)));
+            decode(hub, encode(dialer, frame), new ArrayList<>());
+            written.put("dialer " + name(frame, written, "dialer "), escaped(encode(dialer, frame)));
         }
         for (Frame frame : HUB.values()) {
-            written.put("hub " + name(frame, written, "hub "), escaped(say(hub, frame)));
+            written.put("hub " + name(frame, written, "hub "), escaped(encode(hub, frame)));
         }
         return written;
     }
 
-    private byte[] say(Conversation conversation, Frame frame) {
+    private byte[] encode(Conversation conversation, Frame frame) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         new MessagePacker(conversation)
                 .pack(List.of(frame), false)
-                .forEach(message -> bytes.writeBytes(Hearing.bytes(message)));
+                .forEach(message -> bytes.writeBytes(RecordingListener.bytes(message)));
         return bytes.toByteArray();
     }
 
-    private List<Frame> decodeAll(Map<String, String> golden, String who, Conversation conversation) {
-        List<Frame> heard = new ArrayList<>();
+    private List<Frame> decodeAll(Map<String, String> golden, String sender, Conversation conversation) {
+        List<Frame> received = new ArrayList<>();
         golden.forEach((name, text) -> {
-            if (name.startsWith(who)) {
-                hear(conversation, unescaped(text), heard);
+            if (name.startsWith(sender)) {
+                decode(conversation, unescaped(text), received);
             }
         });
-        return heard;
+        return received;
     }
 
-    private void hear(Conversation conversation, byte[] bytes, List<Frame> heard) {
-        Hearing hearing = new Hearing(conversation);
-        hearing.read(bytes);
-        assertThat(hearing.complaints).isEmpty();
-        heard.addAll(hearing.frames);
+    private void decode(Conversation conversation, byte[] bytes, List<Frame> received) {
+        RecordingListener listener = new RecordingListener(conversation);
+        listener.read(bytes);
+        assertThat(listener.errors).isEmpty();
+        received.addAll(listener.frames);
     }
 
     private static Map<String, Frame> inOrder(Frame... frames) {

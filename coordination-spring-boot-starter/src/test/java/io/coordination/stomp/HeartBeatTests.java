@@ -19,8 +19,8 @@ class HeartBeatTests {
         "'0,60001', PT1M",
         "'0,999999999', PT1M"
     })
-    void whatAClientAsksForIsKeptWithinBounds(String asked, Duration kept) throws Exception {
-        assertThat(HubConversation.heartBeat(StompFrame.of(StompCommand.CONNECT).with("heart-beat", asked)))
-                .isEqualTo(kept);
+    void requestedIntervalIsClamped(String requested, Duration expected) throws Exception {
+        assertThat(HubConversation.heartBeat(StompFrame.of(StompCommand.CONNECT).with("heart-beat", requested)))
+                .isEqualTo(expected);
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.channel.Cause;
 import io.coordination.channel.Frame;
-import io.coordination.stomp.RawClient.Arrived;
+import io.coordination.stomp.RawClient.ReceivedMessage;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -33,28 +33,28 @@ class HubConformanceTests {
     }
 
     @BeforeEach
-    void forgetOthers() {
+    void clearEnds() {
         hub.ends.clear();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"1.2", "1.0,1.1,1.2", "1.2,2.0", "1.1, 1.2"})
-    void aClientThatSpeaksOneTwoIsConnected(String versions) {
-        try (RawClient client = new RawClient(hub.door())) {
-            Arrived answer = client.send("CONNECT\naccept-version:" + versions + "\nhost:x\n\n\0")
+    void clientAcceptingVersion12IsConnected(String versions) {
+        try (RawClient client = new RawClient(hub.endpoint())) {
+            ReceivedMessage response = client.send("CONNECT\naccept-version:" + versions + "\nhost:x\n\n\0")
                     .next();
-            assertThat(answer.command()).isEqualTo("CONNECTED");
-            assertThat(answer.headers())
+            assertThat(response.command()).isEqualTo("CONNECTED");
+            assertThat(response.headers())
                     .containsEntry("version", "1.2")
                     .containsEntry("heart-beat", "0,0")
                     .containsEntry("coordination-node", "hub");
-            assertThat(answer.text()).isFalse();
+            assertThat(response.text()).isFalse();
         }
     }
 
     @Test
-    void theFrameStompConnectsAsWell() {
-        try (RawClient client = new RawClient(hub.door())) {
+    void stompCommandConnects() {
+        try (RawClient client = new RawClient(hub.endpoint())) {
             assertThat(client.send("STOMP\naccept-version:1.2\nhost:x\n\n\0")
                             .next()
                             .command())
@@ -64,20 +64,20 @@ class HubConformanceTests {
 
     @ParameterizedTest
     @ValueSource(strings = {"accept-version:1.1\n", "accept-version:1.0,1.1\n", ""})
-    void aClientThatDoesNotIsToldWhichVersionIsSpoken(String header) {
-        try (RawClient client = new RawClient(hub.door())) {
-            Arrived answer = client.send("CONNECT\n" + header + "host:x\n\n\0").next();
-            assertThat(answer.command()).isEqualTo("ERROR");
-            assertThat(answer.headers()).containsEntry("version", "1.2");
-            assertThat(answer.headers().get("message")).contains("supports STOMP 1.2");
+    void unsupportedVersionErrorNamesSupportedVersion(String header) {
+        try (RawClient client = new RawClient(hub.endpoint())) {
+            ReceivedMessage response = client.send("CONNECT\n" + header + "host:x\n\n\0").next();
+            assertThat(response.command()).isEqualTo("ERROR");
+            assertThat(response.headers()).containsEntry("version", "1.2");
+            assertThat(response.headers().get("message")).contains("supports STOMP 1.2");
             assertThat(client.closeCode()).isEqualTo(1000);
-            assertThat(hub.nextEnd().complaint().cause()).isEqualTo(Cause.VERSION);
+            assertThat(hub.nextEnd().nextViolation().cause()).isEqualTo(Cause.VERSION);
         }
     }
 
     @Test
     void linesMayEndWithCarriageReturns() {
-        try (RawClient client = new RawClient(hub.door())) {
+        try (RawClient client = new RawClient(hub.endpoint())) {
             assertThat(client.send("CONNECT\r\naccept-version:1.2\r\nhost:x\r\n\r\n\0\r\n")
                             .next()
                             .command())
@@ -86,9 +86,9 @@ class HubConformanceTests {
     }
 
     @Test
-    void aReceiptFollowsEachFrameThatAsksForOne() {
-        try (RawClient client = RawClient.accepted(hub.door())) {
-            assertThat(client.send(ALL).next()).isEqualTo(new Arrived("RECEIPT\nreceipt-id:s\n\n\0", false));
+    void receiptIsSentForEachFrameThatRequestsOne() {
+        try (RawClient client = RawClient.accepted(hub.endpoint())) {
+            assertThat(client.send(ALL).next()).isEqualTo(new ReceivedMessage("RECEIPT\nreceipt-id:s\n\n\0", false));
             client.send("SEND\ndestination:/coordination/tell\nreceipt:a-1\n\nhello\0");
             assertThat(client.next().headers()).containsEntry("receipt-id", "a-1");
             client.send("ACK\nid:1\nreceipt:a-2\n\n\0");
@@ -103,8 +103,8 @@ class HubConformanceTests {
     }
 
     @Test
-    void dataIsAcknowledgedByAReceiptWithItsNumber() {
-        try (RawClient client = RawClient.accepted(hub.door())) {
+    void dataIsAcknowledgedByNumberedReceipt() {
+        try (RawClient client = RawClient.accepted(hub.endpoint())) {
             client.send("SEND\ndestination:/coordination/tell\ncoordination-number:41\nreceipt:41\n\nhello\0");
             assertThat(client.next().content()).isEqualTo("RECEIPT\nreceipt-id:41\n\n\0");
             TestEnd end = hub.nextEnd();
@@ -115,11 +115,11 @@ class HubConformanceTests {
     }
 
     @Test
-    void messagesNameTheirSubscriptionAndWhatToAcknowledge() {
-        try (RawClient client = RawClient.accepted(hub.door())) {
+    void messagesCarrySubscriptionAndAckHeaders() {
+        try (RawClient client = RawClient.accepted(hub.endpoint())) {
             client.send(ALL).next();
             TestEnd end = hub.nextEnd();
-            end.say(TestEnd.message(5, "tell", "hello"), TestEnd.message(0, "tell", "control"), new Frame.Ping(9));
+            end.send(TestEnd.message(5, "tell", "hello"), TestEnd.message(0, "tell", "control"), new Frame.Ping(9));
             String content = client.next().content();
             assertThat(content)
                     .isEqualTo("MESSAGE\ndestination:/coordination/tell\ncoordination-number:5\nsubscription:0\n"
@@ -134,28 +134,28 @@ class HubConformanceTests {
     }
 
     @Test
-    void aSubscriptionToOneDestinationGoesBeforeTheOneToAll() {
-        try (RawClient client = RawClient.accepted(hub.door())) {
+    void specificSubscriptionTakesPrecedenceOverWildcard() {
+        try (RawClient client = RawClient.accepted(hub.endpoint())) {
             client.send(ALL).next();
             client.send("SUBSCRIBE\nid:one\ndestination:/coordination/tell\nack:client\nreceipt:t\n\n\0")
                     .next();
             TestEnd end = hub.nextEnd();
-            end.say(TestEnd.message(0, "tell", "x"));
+            end.send(TestEnd.message(0, "tell", "x"));
             assertThat(client.next().headers()).containsEntry("subscription", "one");
-            end.say(TestEnd.message(0, "other", "x"));
+            end.send(TestEnd.message(0, "other", "x"));
             assertThat(client.next().headers()).containsEntry("subscription", "0");
         }
     }
 
     @Test
-    void controlWithoutASubscriptionGoesNowhereAndDataClosesTheLinkInWords() {
-        try (RawClient client = RawClient.accepted(hub.door())) {
+    void withoutSubscriptionControlIsDroppedAndDataFails() {
+        try (RawClient client = RawClient.accepted(hub.endpoint())) {
             TestEnd end = hub.nextEnd();
-            end.say(TestEnd.message(0, "tell", "control"));
-            end.say(TestEnd.message(1, "tell", "data"));
-            Arrived answer = client.next();
-            assertThat(answer.command()).isEqualTo("ERROR");
-            assertThat(answer.body()).contains("/coordination/tell").contains("Subscribe to /coordination/*");
+            end.send(TestEnd.message(0, "tell", "control"));
+            end.send(TestEnd.message(1, "tell", "data"));
+            ReceivedMessage response = client.next();
+            assertThat(response.command()).isEqualTo("ERROR");
+            assertThat(response.body()).contains("/coordination/tell").contains("Subscribe to /coordination/*");
             assertThat(end.end()).contains("has not subscribed");
         }
     }
@@ -205,31 +205,31 @@ class HubConformanceTests {
                 "SUBSCRIBE\nid:1\ndestination:/coordination/tell\nack:client\n\nbody\0",
                 "SEND\ndestination:/coordination/tell\0"
             })
-    void whatIsNotAllowedIsAnsweredByAnErrorWithTheReasonAndTheLinkCloses(String frame) {
-        try (RawClient client = RawClient.accepted(hub.door())) {
+    void invalidFrameGetsErrorAndClosesLink(String frame) {
+        try (RawClient client = RawClient.accepted(hub.endpoint())) {
             client.send(ALL).next();
-            Arrived answer = client.send(frame).next();
-            assertThat(answer.command()).isEqualTo("ERROR");
-            assertThat(answer.headers().get("message")).isNotEmpty();
-            assertThat(answer.body()).isNotEmpty();
+            ReceivedMessage response = client.send(frame).next();
+            assertThat(response.command()).isEqualTo("ERROR");
+            assertThat(response.headers().get("message")).isNotEmpty();
+            assertThat(response.body()).isNotEmpty();
             assertThat(client.closeCode()).isEqualTo(1000);
             TestEnd end = hub.nextEnd();
-            assertThat(end.complaint().cause()).isIn(Cause.MALFORMED, Cause.TOO_LARGE);
+            assertThat(end.nextViolation().cause()).isIn(Cause.MALFORMED, Cause.TOO_LARGE);
             end.end();
-            assertThat(end.toldAfterTheEnd).hasValue(0);
+            assertThat(end.callbacksAfterClose).hasValue(0);
         }
     }
 
     @Test
-    void pingsOfWebSocketAreAnswered() {
-        try (RawClient client = RawClient.accepted(hub.door())) {
+    void webSocketPingsAreAnswered() {
+        try (RawClient client = RawClient.accepted(hub.endpoint())) {
             assertThat(client.ping("there?")).isEqualTo("there?");
         }
     }
 
     @Test
-    void anErrorNamesTheReceiptOfTheFrameItIsAbout() {
-        try (RawClient client = RawClient.accepted(hub.door())) {
+    void errorIncludesReceiptIdOfFailedFrame() {
+        try (RawClient client = RawClient.accepted(hub.endpoint())) {
             assertThat(client.send("BEGIN\ntransaction:t\nreceipt:b-1\n\n\0")
                             .next()
                             .headers())
@@ -238,36 +238,36 @@ class HubConformanceTests {
     }
 
     @Test
-    void aReceiptThatIsTooLongIsNotRepeated() {
-        try (RawClient client = RawClient.accepted(hub.door())) {
+    void oversizedReceiptIsNotEchoed() {
+        try (RawClient client = RawClient.accepted(hub.endpoint())) {
             client.send("BEGIN\ntransaction:t\nreceipt:" + "\\\\".repeat(4_000) + "\n\n\0");
             assertThat(client.next().headers()).doesNotContainKey("receipt-id");
         }
     }
 
     @Test
-    void nothingGoesBeforeConnect() {
-        try (RawClient client = new RawClient(hub.door())) {
+    void frameBeforeConnectIsRejected() {
+        try (RawClient client = new RawClient(hub.endpoint())) {
             assertThat(client.send(ALL).next().headers().get("message")).contains("before CONNECT");
         }
     }
 
     @Test
-    void anUnknownDestinationIsReportedAndTheLinkGoesOn() {
-        try (RawClient client = RawClient.accepted(hub.door())) {
+    void unknownDestinationIsReportedWithoutClosingLink() {
+        try (RawClient client = RawClient.accepted(hub.endpoint())) {
             client.send("SEND\ndestination:/topic/prices\n\nx\0SEND\ndestination:/coordination/No\n\nx\0"
                     + "SUBSCRIBE\nid:5\ndestination:/topic/prices\nack:client\n\n\0"
                     + "SEND\ndestination:/coordination/tell\nreceipt:still\n\nx\0");
             assertThat(client.next().headers()).containsEntry("receipt-id", "still");
             TestEnd end = hub.nextEnd();
-            assertThat(List.of(end.complaint(), end.complaint(), end.complaint()))
+            assertThat(List.of(end.nextViolation(), end.nextViolation(), end.nextViolation()))
                     .allSatisfy(complaint -> assertThat(complaint.cause()).isEqualTo(Cause.DESTINATION));
         }
     }
 
     @Test
     void subscriptionsAreBounded() {
-        try (RawClient client = RawClient.accepted(hub.door())) {
+        try (RawClient client = RawClient.accepted(hub.endpoint())) {
             for (int i = 0; i < Limits.SUBSCRIPTIONS; i++) {
                 client.send(
                         "SUBSCRIBE\nid:" + i + "\ndestination:/coordination/d" + i + "\nack:client\nreceipt:r\n\n\0");
@@ -275,13 +275,13 @@ class HubConformanceTests {
             }
             client.send("SUBSCRIBE\nid:more\ndestination:/coordination/more\nack:client\n\n\0");
             assertThat(client.next().command()).isEqualTo("ERROR");
-            assertThat(hub.nextEnd().complaint().cause()).isEqualTo(Cause.TOO_MANY);
+            assertThat(hub.nextEnd().nextViolation().cause()).isEqualTo(Cause.TOO_MANY);
         }
     }
 
     @Test
-    void bodiesWithALengthMayHaveNulsAndThoseWithoutEndAtTheFirst() {
-        try (RawClient client = RawClient.accepted(hub.door())) {
+    void bodyEndsAtContentLengthOrFirstNul() {
+        try (RawClient client = RawClient.accepted(hub.endpoint())) {
             TestEnd end = hub.nextEnd();
             end.next();
             end.next();
@@ -297,28 +297,28 @@ class HubConformanceTests {
     }
 
     @Test
-    void escapesAreTakenBack() {
-        try (RawClient client = RawClient.accepted(hub.door())) {
+    void headerEscapesAreDecoded() {
+        try (RawClient client = RawClient.accepted(hub.endpoint())) {
             client.send("SEND\ndestination:/coordination/tell\nreceipt:a\\cb\\nc\\\\d\\r\u00fc\n\n\0");
             assertThat(client.next().headers()).containsEntry("receipt-id", "a\\cb\\nc\\\\d\\r\u00fc");
         }
     }
 
     @Test
-    void ofAHeaderThatComesTwiceTheFirstCounts() {
-        try (RawClient client = RawClient.accepted(hub.door())) {
+    void firstOfRepeatedHeadersIsUsed() {
+        try (RawClient client = RawClient.accepted(hub.endpoint())) {
             client.send("SEND\ndestination:/coordination/tell\nreceipt:first\nreceipt:second\n\n\0");
             assertThat(client.next().headers()).containsEntry("receipt-id", "first");
         }
     }
 
     @Test
-    void framesMayBeSpreadOverMessagesByteByByte() {
-        try (RawClient client = new RawClient(hub.door())) {
+    void framesMayBeSplitAcrossMessagesByteByByte() {
+        try (RawClient client = new RawClient(hub.endpoint())) {
             String frames = "CONNECT\naccept-version:1.2\nhost:x\n\n\0\n"
                     + "SEND\ndestination:/coordination/proof\nreceipt:p\n\n\0";
-            for (byte one : frames.getBytes(StandardCharsets.UTF_8)) {
-                client.send(new byte[] {one});
+            for (byte singleByte : frames.getBytes(StandardCharsets.UTF_8)) {
+                client.send(new byte[] {singleByte});
             }
             assertThat(client.next().command()).isEqualTo("CONNECTED");
             assertThat(client.next().headers()).containsEntry("receipt-id", "p");
@@ -326,17 +326,17 @@ class HubConformanceTests {
     }
 
     @Test
-    void whoeverSendsTextIsAnsweredInTextButForBodies() {
-        try (RawClient client = new RawClient(hub.door())) {
+    void textClientGetsTextExceptForFramesWithBody() {
+        try (RawClient client = new RawClient(hub.endpoint())) {
             assertThat(client.sendText("CONNECT\naccept-version:1.2\nhost:x\n\n\0")
                             .next()
                             .text())
                     .isTrue();
             client.sendText("SEND\ndestination:/coordination/proof\nreceipt:p\u00e9\n\n\0");
-            assertThat(client.next()).isEqualTo(new Arrived("RECEIPT\nreceipt-id:p\u00e9\n\n\0", true));
+            assertThat(client.next()).isEqualTo(new ReceivedMessage("RECEIPT\nreceipt-id:p\u00e9\n\n\0", true));
             client.sendText(ALL).next();
             client.sendText("SEND\ndestination:/coordination/echo\n\n\u00fcber\0");
-            Arrived message = client.next();
+            ReceivedMessage message = client.next();
             assertThat(message.text()).isFalse();
             assertThat(message.body()).isEqualTo("\u00fcber");
             assertThat(client.sendText("SEND\ndestination:/coordination/ping\ncoordination-stamp:3\n\n\0")
@@ -348,19 +348,19 @@ class HubConformanceTests {
     }
 
     @Test
-    void heartBeatsAreSentToWhoeverAsksForThem() {
+    void heartBeatsAreSentOnRequest() {
         String connect = "CONNECT\naccept-version:1.2\nhost:x\nheart-beat:10,1\n\n\0";
-        Hearing hearing = new Hearing(new HubConversation());
-        hearing.read(connect.getBytes(StandardCharsets.UTF_8));
-        assertThat(hearing.beats).containsExactly(Limits.SHORTEST_HEART_BEAT);
+        RecordingListener listener = new RecordingListener(new HubConversation());
+        listener.read(connect.getBytes(StandardCharsets.UTF_8));
+        assertThat(listener.beats).containsExactly(Limits.MIN_HEART_BEAT);
 
-        try (RawClient client = new RawClient(hub.door())) {
+        try (RawClient client = new RawClient(hub.endpoint())) {
             assertThat(client.send(connect).next().headers())
                     .as("the interval is raised to the minimum")
-                    .containsEntry("heart-beat", Limits.SHORTEST_HEART_BEAT.toMillis() + ",0");
+                    .containsEntry("heart-beat", Limits.MIN_HEART_BEAT.toMillis() + ",0");
 
             // Shorten the interval, because the minimum that a client can request is several seconds
-            ((StompPipe) hub.nextEnd().pipe()).beat(Duration.ofMillis(10));
+            ((StompPipe) hub.nextEnd().pipe()).startHeartbeats(Duration.ofMillis(10));
             for (int i = 0; i < 3; i++) {
                 assertThat(client.next().content()).isEqualTo("\n");
             }
@@ -369,8 +369,8 @@ class HubConformanceTests {
 
     @ParameterizedTest
     @ValueSource(strings = {"x", "1", "1,2,3", "-1,5", "1;2", "99999999999,1"})
-    void aHeartBeatThatIsNotTwoNumbersIsAnError(String value) {
-        try (RawClient client = new RawClient(hub.door())) {
+    void malformedHeartBeatHeaderIsRejected(String value) {
+        try (RawClient client = new RawClient(hub.endpoint())) {
             assertThat(client.send("CONNECT\naccept-version:1.2\nhost:x\nheart-beat:" + value + "\n\n\0")
                             .next()
                             .headers()

@@ -29,23 +29,23 @@ class MachineAddressesTests {
         "192.0.2.1 2001:db8::1, 192.0.2.1 2001:db8::1, 127.0.0.1",
         "127.0.0.1, 127.0.0.1, 127.0.0.1"
     })
-    void onlyAddressesThatCanLeadToTheOtherProcessAreDialed(String here, String there, String dialed)
+    void onlyPlausibleRemoteAddressesAreDialed(String local, String remote, String dialed)
             throws UnknownHostException {
-        List<URI> registered = machine(there).toRegister().stream()
+        List<URI> registered = machine(remote).toRegister().stream()
                 .map(host -> URI.create("ws://" + host + ":1"))
                 .toList();
-        assertThat(machine(here).toDial(registered)).extracting(URI::getHost).containsExactly(dialed.split(" "));
+        assertThat(machine(local).toDial(registered)).extracting(URI::getHost).containsExactly(dialed.split(" "));
     }
 
     @ParameterizedTest
     @CsvSource({"shop,shop,-1", "shop:80,shop,80", "::1,[::1],-1", "[::1]:80,[::1],80"})
-    void anAdvertisedAddressIsAHostAndPerhapsAPort(String advertised, String host, int port) {
+    void advertisedAddressIsHostWithOptionalPort(String advertised, String host, int port) {
         assertThat(DirectLinks.parse(advertised)).hasHost(host).hasPort(port);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "ws://shop", "shop:http", "shop:70000", "shop/path", "a b"})
-    void anythingElseIsRefused(String advertised) {
+    void invalidAdvertisedAddressIsRejected(String advertised) {
         assertThatIllegalArgumentException().isThrownBy(() -> DirectLinks.parse(advertised));
     }
 }

@@ -49,7 +49,7 @@ class MemoryBoundTests {
         String parameters = repeated(1_200, i -> ";" + Integer.toString(i, 36) + "=1");
 
         try (CappedHub hub = new CappedHub(16)) {
-            assertThat(BareClient.answerTo(hub.port, UPGRADE + message(greeting + subscriptions + unfinished)))
+            assertThat(BareClient.responseTo(hub.port, UPGRADE + message(greeting + subscriptions + unfinished)))
                     .contains("CONNECTED", "RECEIPT")
                     .doesNotContain("ERROR");
             long limit = hub.retained() + Limits.PENDING_CONNECTIONS * CONNECTION_BYTES;
@@ -82,14 +82,14 @@ class MemoryBoundTests {
      */
     static void check(CappedHub hub, long limit, String kind, IntFunction<String> input) throws IOException {
         for (int i = 0; i < 2 * Limits.PENDING_CONNECTIONS; i++) {
-            BareClient.answerTo(hub.port, input.apply(i));
+            BareClient.responseTo(hub.port, input.apply(i));
         }
         List<BareClient> open = new ArrayList<>();
         for (int i = 1; i < Limits.PENDING_CONNECTIONS; i++) {
             open.add(new BareClient(hub.port, input.apply(i)));
         }
         // The hub accepts connections in order, so it has read the others when it responds to this one
-        BareClient.answerTo(hub.port, "GET / HTTP/1.1\r\n\r\n");
+        BareClient.responseTo(hub.port, "GET / HTTP/1.1\r\n\r\n");
         long retained = hub.retained();
         for (BareClient client : open) {
             client.close();

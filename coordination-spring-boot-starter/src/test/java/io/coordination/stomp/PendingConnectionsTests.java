@@ -49,13 +49,13 @@ class PendingConnectionsTests {
 
     private static void link(TestEnd end) {
         end.pipe();
-        end.say(new Frame.Hello(Greeting.of(Map.of())));
+        end.send(new Frame.Hello(Greeting.of(Map.of())));
         end.next();
         assertThat(end.next()).isEqualTo(new Frame.Accepted());
     }
 
     @Test
-    void aNewConnectionReplacesTheOldestIdleOneButNoLink() throws IOException {
+    void newConnectionEvictsTheOldestPendingOneNotALink() throws IOException {
         TestEnd linked = dial(dialer, hub.address());
         link(linked);
         hub.nextEnd();
@@ -65,36 +65,36 @@ class PendingConnectionsTests {
 
         link(dial(dialer, hub.address()));
 
-        assertThat(clients.get(0).readToTheEnd()).startsWith("HTTP/1.1 101 ");
+        assertThat(clients.get(0).readToEnd()).startsWith("HTTP/1.1 101 ");
         assertThat(hub.ends.stream().filter(end -> end.end.isDone()).map(TestEnd::end))
                 .singleElement()
                 .asString()
                 .contains("more than 64 connections are waiting for authentication");
         assertThat(hub.refused).containsOnly(Cause.TOO_MANY);
-        linked.say(TestEnd.message(1, "tell", "x"));
+        linked.send(TestEnd.message(1, "tell", "x"));
         assertThat(linked.next()).isEqualTo(new Frame.Acknowledged(1));
     }
 
     @Test
-    void silentAndRefusedConnectionsAreReplacedToo() throws IOException {
+    void idleAndRefusedConnectionsAreAlsoEvicted() throws IOException {
         connect(Limits.PENDING_CONNECTIONS, "");
         connect(Limits.PENDING_CONNECTIONS, "GET / HTTP/1.1\r\n\r\n");
 
         link(dial(dialer, hub.address()));
 
-        assertThat(clients.get(0).readToTheEnd()).isEmpty();
+        assertThat(clients.get(0).readToEnd()).isEmpty();
         assertThat(hub.refused).contains(Cause.TOO_MANY);
     }
 
     @Test
-    void fiftyInstancesThatDialAtOnceAreNotRefused() {
+    void fiftyConcurrentDialsAreAccepted() {
         Stream.generate(() -> dial(dialer, hub.address())).limit(50).toList().forEach(PendingConnectionsTests::link);
 
         assertThat(hub.refused).isEmpty();
     }
 
     @Test
-    void dialsToASilentServerAreBoundedToo() throws IOException {
+    void dialsToAnUnresponsiveServerAreAlsoBounded() throws IOException {
         try (ServerSocket silent = new ServerSocket(0, 100, InetAddress.getLoopbackAddress())) {
             List<TestEnd> ends = Stream.generate(
                             () -> dial(hub.transport, URI.create("ws://localhost:" + silent.getLocalPort())))
@@ -107,13 +107,13 @@ class PendingConnectionsTests {
     }
 
     @Test
-    void theBusiestAddressLosesItsOldestConnectionAndDialsGoLast() throws IOException {
+    void oldestConnectionOfTheBusiestAddressIsClosedFirst() throws IOException {
         Optional<InetAddress> dialed = Optional.empty();
-        Optional<InetAddress> one = Optional.of(InetAddress.getByAddress(new byte[] {127, 0, 0, 1}));
-        Optional<InetAddress> other = Optional.of(InetAddress.getByAddress(new byte[] {127, 0, 0, 2}));
+        Optional<InetAddress> firstAddress = Optional.of(InetAddress.getByAddress(new byte[] {127, 0, 0, 1}));
+        Optional<InetAddress> secondAddress = Optional.of(InetAddress.getByAddress(new byte[] {127, 0, 0, 2}));
 
-        assertThat(PendingConnections.indexToClose(List.of(one, other, other))).isEqualTo(1);
-        assertThat(PendingConnections.indexToClose(List.of(dialed, dialed, other, one)))
+        assertThat(PendingConnections.indexToClose(List.of(firstAddress, secondAddress, secondAddress))).isEqualTo(1);
+        assertThat(PendingConnections.indexToClose(List.of(dialed, dialed, secondAddress, firstAddress)))
                 .isEqualTo(2);
         assertThat(PendingConnections.indexToClose(List.of(dialed, dialed))).isZero();
     }
@@ -124,13 +124,13 @@ class PendingConnectionsTests {
             connect(1, UPGRADE + input.repeat(Limits.TOTAL_BYTES_BEFORE_ACCEPTANCE / 100));
 
             TestEnd end = hub.nextEnd();
-            assertThat(end.complaint().cause()).isEqualTo(Cause.TOO_LARGE);
+            assertThat(end.nextViolation().cause()).isEqualTo(Cause.TOO_LARGE);
             assertThat(end.end()).contains("before the link was accepted");
         }
     }
 
     @Test
-    void theLongestHandshakeOfACopyIsAccepted() throws IOException {
+    void largestValidHandshakeIsAccepted() throws IOException {
         String send = "SEND\ndestination:/coordination/tls\ncontent-length:8100\n\n" + "x".repeat(8_100) + "\0";
         connect(
                 1,
@@ -141,6 +141,6 @@ class PendingConnectionsTests {
 
         TestEnd end = hub.nextEnd();
         assertThat(Stream.generate(end::next).limit(6)).endsWith(new Frame.Proof(""));
-        assertThat(end.complaints).isEmpty();
+        assertThat(end.violations).isEmpty();
     }
 }

@@ -20,10 +20,10 @@ import java.util.concurrent.TimeUnit;
 final class RawClient implements WebSocket.Listener, AutoCloseable {
 
     private static final HttpClient HTTP = HttpClient.newHttpClient();
-    private static final int SECONDS = 20;
+    private static final int TIMEOUT_SECONDS = 20;
 
     /** A WebSocket message as received. */
-    record Arrived(String content, boolean text) {
+    record ReceivedMessage(String content, boolean text) {
 
         String command() {
             return content.substring(0, content.indexOf('\n'));
@@ -44,23 +44,23 @@ final class RawClient implements WebSocket.Listener, AutoCloseable {
         }
     }
 
-    final BlockingQueue<Arrived> arrived = new LinkedBlockingQueue<>();
+    final BlockingQueue<ReceivedMessage> received = new LinkedBlockingQueue<>();
     private final CompletableFuture<String> pong = new CompletableFuture<>();
     final CompletableFuture<Integer> closed = new CompletableFuture<>();
     private final ByteArrayOutputStream binary = new ByteArrayOutputStream();
     private final StringBuilder text = new StringBuilder();
     private final WebSocket socket;
 
-    RawClient(URI door) {
+    RawClient(URI endpoint) {
         socket = HTTP.newWebSocketBuilder()
                 .subprotocols("v12.stomp")
-                .buildAsync(door, this)
+                .buildAsync(endpoint, this)
                 .join();
     }
 
     /** Returns a client that is connected and has been accepted by the hub. */
-    static RawClient accepted(URI door) {
-        RawClient client = new RawClient(door);
+    static RawClient accepted(URI endpoint) {
+        RawClient client = new RawClient(endpoint);
         client.send("CONNECT\naccept-version:1.2\nhost:x\n\n\0");
         assertThat(client.next().command()).isEqualTo("CONNECTED");
         client.send("SEND\ndestination:/coordination/proof\nreceipt:p\n\n\0");
@@ -86,12 +86,12 @@ final class RawClient implements WebSocket.Listener, AutoCloseable {
     String ping(String payload) {
         socket.sendPing(ByteBuffer.wrap(payload.getBytes(StandardCharsets.UTF_8)))
                 .join();
-        return pong.orTimeout(SECONDS, TimeUnit.SECONDS).join();
+        return pong.orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
     }
 
-    Arrived next() {
+    ReceivedMessage next() {
         try {
-            Arrived next = arrived.poll(SECONDS, TimeUnit.SECONDS);
+            ReceivedMessage next = received.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
             assertThat(next).as("the next message from the hub").isNotNull();
             return next;
         } catch (InterruptedException e) {
@@ -100,48 +100,48 @@ final class RawClient implements WebSocket.Listener, AutoCloseable {
     }
 
     int closeCode() {
-        return closed.orTimeout(SECONDS, TimeUnit.SECONDS).join();
+        return closed.orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
     }
 
     @Override
-    public CompletionStage<?> onBinary(WebSocket from, ByteBuffer bytes, boolean last) {
-        byte[] piece = new byte[bytes.remaining()];
-        bytes.get(piece);
-        binary.write(piece, 0, piece.length);
+    public CompletionStage<?> onBinary(WebSocket webSocket, ByteBuffer bytes, boolean last) {
+        byte[] chunk = new byte[bytes.remaining()];
+        bytes.get(chunk);
+        binary.write(chunk, 0, chunk.length);
         if (last) {
-            arrived.add(new Arrived(binary.toString(StandardCharsets.UTF_8), false));
+            received.add(new ReceivedMessage(binary.toString(StandardCharsets.UTF_8), false));
             binary.reset();
         }
-        from.request(1);
+        webSocket.request(1);
         return null;
     }
 
     @Override
-    public CompletionStage<?> onText(WebSocket from, CharSequence characters, boolean last) {
+    public CompletionStage<?> onText(WebSocket webSocket, CharSequence characters, boolean last) {
         text.append(characters);
         if (last) {
-            arrived.add(new Arrived(text.toString(), true));
+            received.add(new ReceivedMessage(text.toString(), true));
             text.setLength(0);
         }
-        from.request(1);
+        webSocket.request(1);
         return null;
     }
 
     @Override
-    public CompletionStage<?> onPong(WebSocket from, ByteBuffer payload) {
+    public CompletionStage<?> onPong(WebSocket webSocket, ByteBuffer payload) {
         pong.complete(StandardCharsets.UTF_8.decode(payload).toString());
-        from.request(1);
+        webSocket.request(1);
         return null;
     }
 
     @Override
-    public CompletionStage<?> onClose(WebSocket from, int status, String reason) {
+    public CompletionStage<?> onClose(WebSocket webSocket, int status, String reason) {
         closed.complete(status);
         return null;
     }
 
     @Override
-    public void onError(WebSocket from, Throwable failure) {
+    public void onError(WebSocket webSocket, Throwable failure) {
         closed.completeExceptionally(failure);
     }
 

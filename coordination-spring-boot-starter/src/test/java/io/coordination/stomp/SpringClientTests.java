@@ -26,14 +26,14 @@ import org.springframework.web.socket.messaging.WebSocketStompClient;
 /** Tests the hub with Spring's standard STOMP client, which is unaware of the link protocol. */
 class SpringClientTests {
 
-    private record Arrived(StompHeaders headers, String body) {}
+    private record ReceivedFrame(StompHeaders headers, String body) {}
 
     /** Collects all frames. A frame without a destination is an ERROR frame. */
     private static final class Handler extends StompSessionHandlerAdapter implements StompFrameHandler {
 
-        final BlockingQueue<Arrived> frames = new LinkedBlockingQueue<>();
+        final BlockingQueue<ReceivedFrame> frames = new LinkedBlockingQueue<>();
         final CompletableFuture<StompHeaders> connected = new CompletableFuture<>();
-        final CompletableFuture<Throwable> broken = new CompletableFuture<>();
+        final CompletableFuture<Throwable> transportError = new CompletableFuture<>();
 
         @Override
         public void afterConnected(StompSession session, StompHeaders headers) {
@@ -48,16 +48,16 @@ class SpringClientTests {
         @Override
         public void handleFrame(StompHeaders headers, Object payload) {
             frames.add(
-                    new Arrived(headers, payload == null ? "" : new String((byte[]) payload, StandardCharsets.UTF_8)));
+                    new ReceivedFrame(headers, payload == null ? "" : new String((byte[]) payload, StandardCharsets.UTF_8)));
         }
 
         @Override
         public void handleTransportError(StompSession session, Throwable failure) {
-            broken.complete(failure);
+            transportError.complete(failure);
         }
 
-        Arrived next() throws InterruptedException {
-            Arrived next = frames.poll(20, TimeUnit.SECONDS);
+        ReceivedFrame next() throws InterruptedException {
+            ReceivedFrame next = frames.poll(20, TimeUnit.SECONDS);
             assertThat(next).isNotNull();
             return next;
         }
@@ -77,7 +77,7 @@ class SpringClientTests {
         client.start();
         StompHeaders connect = new StompHeaders();
         connect.set("coordination-node", "spring");
-        session = client.connectAsync(hub.door(), new WebSocketHttpHeaders(), connect, handler)
+        session = client.connectAsync(hub.endpoint(), new WebSocketHttpHeaders(), connect, handler)
                 .get(20, TimeUnit.SECONDS);
         session.setAutoReceipt(true);
     }
@@ -89,28 +89,28 @@ class SpringClientTests {
         hub.close();
     }
 
-    private void receipt(StompSession.Receiptable sent) throws Exception {
+    private void awaitReceipt(StompSession.Receiptable sent) throws Exception {
         CompletableFuture<Void> received = new CompletableFuture<>();
         sent.addReceiptTask(() -> received.complete(null));
         sent.addReceiptLostTask(() -> received.completeExceptionally(new AssertionError("no receipt")));
         received.get(20, TimeUnit.SECONDS);
     }
 
-    private StompHeaders to(String destination) {
+    private StompHeaders headersFor(String destination) {
         StompHeaders headers = new StompHeaders();
         headers.setDestination(destination);
         return headers;
     }
 
-    private void accepted() throws Exception {
-        receipt(session.send(to("/coordination/proof"), new byte[0]));
-        StompHeaders subscribe = to("/coordination/*");
+    private void completeHandshake() throws Exception {
+        awaitReceipt(session.send(headersFor("/coordination/proof"), new byte[0]));
+        StompHeaders subscribe = headersFor("/coordination/*");
         subscribe.setAck("client");
-        receipt(session.subscribe(subscribe, handler));
+        awaitReceipt(session.subscribe(subscribe, handler));
     }
 
     @Test
-    void itConnectsWithHeartBeatsAndGetsTheGreeting() throws Exception {
+    void clientConnectsWithHeartbeatsAndGetsTheGreeting() throws Exception {
         StompHeaders headers = handler.connected.get(20, TimeUnit.SECONDS);
         assertThat(headers.getFirst("version")).isEqualTo("1.2");
         assertThat(headers.getHeartbeat()).containsExactly(10_000, 0);
@@ -118,23 +118,23 @@ class SpringClientTests {
     }
 
     @Test
-    void itSubscribesSendsAndReceives() throws Exception {
-        accepted();
-        receipt(session.send(to("/coordination/echo"), "\u00fcber\0".getBytes(StandardCharsets.UTF_8)));
-        Arrived back = handler.next();
-        assertThat(back.body()).isEqualTo("\u00fcber\0");
-        assertThat(back.headers().getDestination()).isEqualTo("/coordination/echo");
+    void clientSubscribesSendsAndReceives() throws Exception {
+        completeHandshake();
+        awaitReceipt(session.send(headersFor("/coordination/echo"), "\u00fcber\0".getBytes(StandardCharsets.UTF_8)));
+        ReceivedFrame echoed = handler.next();
+        assertThat(echoed.body()).isEqualTo("\u00fcber\0");
+        assertThat(echoed.headers().getDestination()).isEqualTo("/coordination/echo");
     }
 
     @Test
     void dataIsAcknowledgedBothWays() throws Exception {
-        accepted();
+        completeHandshake();
         session.setAutoReceipt(false);
-        StompHeaders data = to("/coordination/echo");
+        StompHeaders data = headersFor("/coordination/echo");
         data.set("coordination-number", "1");
         session.send(data, new byte[] {1});
-        Arrived back = handler.next();
-        assertThat(back.headers().getFirst("ack")).isEqualTo("1");
+        ReceivedFrame echoed = handler.next();
+        assertThat(echoed.headers().getFirst("ack")).isEqualTo("1");
         TestEnd end = hub.nextEnd();
         end.next();
         end.next();
@@ -146,19 +146,19 @@ class SpringClientTests {
     }
 
     @Test
-    void itGetsTheReasonOfAnError() throws Exception {
-        accepted();
-        StompHeaders wrong = new StompHeaders();
-        wrong.setId("x");
-        session.acknowledge(wrong, false);
-        Arrived error = handler.next();
+    void clientReceivesTheReasonForAnError() throws Exception {
+        completeHandshake();
+        StompHeaders nack = new StompHeaders();
+        nack.setId("x");
+        session.acknowledge(nack, false);
+        ReceivedFrame error = handler.next();
         assertThat(error.headers().getFirst("message")).contains("NACK is not supported");
-        assertThat(hub.nextEnd().complaint().cause()).isEqualTo(Cause.MALFORMED);
-        assertThat(handler.broken.get(20, TimeUnit.SECONDS)).isInstanceOf(ConnectionLostException.class);
+        assertThat(hub.nextEnd().nextViolation().cause()).isEqualTo(Cause.MALFORMED);
+        assertThat(handler.transportError.get(20, TimeUnit.SECONDS)).isInstanceOf(ConnectionLostException.class);
     }
 
     @Test
-    void itTakesItsLeave() {
+    void clientDisconnects() {
         session.disconnect();
         assertThat(hub.nextEnd().end()).isEqualTo("the other end disconnected");
     }

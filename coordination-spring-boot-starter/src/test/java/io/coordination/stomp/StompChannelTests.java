@@ -59,8 +59,8 @@ class StompChannelTests extends ChannelContract {
         }
 
         @Override
-        public void await(String what, BooleanSupplier condition) {
-            Awaitility.await(what)
+        public void await(String description, BooleanSupplier condition) {
+            Awaitility.await(description)
                     .atMost(Duration.ofSeconds(60))
                     .pollInterval(Duration.ofMillis(5))
                     .until(condition::getAsBoolean);

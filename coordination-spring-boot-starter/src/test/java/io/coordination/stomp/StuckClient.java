@@ -23,20 +23,20 @@ final class StuckClient implements AutoCloseable {
     }
 
     /** Returns a socket that has completed the WebSocket upgrade and has not sent any frame yet. */
-    static Socket upgraded(int port, String moreHeaders) throws IOException {
+    static Socket upgraded(int port, String extraHeaders) throws IOException {
         Socket socket = new Socket("localhost", port);
         String request =
                 "GET /coordination HTTP/1.1\r\nHost: localhost\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n"
-                        + "Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\nSec-WebSocket-Version: 13\r\n" + moreHeaders
+                        + "Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\nSec-WebSocket-Version: 13\r\n" + extraHeaders
                         + "\r\n";
         socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
-        StringBuilder answer = new StringBuilder();
-        while (answer.indexOf("\r\n\r\n") < 0) {
+        StringBuilder response = new StringBuilder();
+        while (response.indexOf("\r\n\r\n") < 0) {
             int next = socket.getInputStream().read();
-            assertThat(next).as("the response so far: " + answer).isNotNegative();
-            answer.append((char) next);
+            assertThat(next).as("the response so far: " + response).isNotNegative();
+            response.append((char) next);
         }
-        assertThat(answer.toString()).startsWith("HTTP/1.1 101").doesNotContainIgnoringCase("extensions");
+        assertThat(response.toString()).startsWith("HTTP/1.1 101").doesNotContainIgnoringCase("extensions");
         return socket;
     }
 

@@ -26,26 +26,26 @@ import java.util.function.Function;
  */
 final class TestEnd implements Pipe.Listener {
 
-    record Complaint(Cause cause, String reason) {}
+    record Violation(Cause cause, String reason) {}
 
     static final Greeting HUB = Greeting.of(Map.of("node", "hub", "versions", "1"));
 
-    private static final int SECONDS = 20;
+    private static final int TIMEOUT_SECONDS = 20;
 
     final BlockingQueue<Frame> received = new LinkedBlockingQueue<>();
-    final BlockingQueue<Complaint> complaints = new LinkedBlockingQueue<>();
+    final BlockingQueue<Violation> violations = new LinkedBlockingQueue<>();
     final CompletableFuture<Pipe> pipe = new CompletableFuture<>();
     final CompletableFuture<String> end = new CompletableFuture<>();
-    final AtomicInteger told = new AtomicInteger();
-    final AtomicInteger toldAfterTheEnd = new AtomicInteger();
+    final AtomicInteger callbackCount = new AtomicInteger();
+    final AtomicInteger callbacksAfterClose = new AtomicInteger();
 
-    private final Function<Frame, List<Frame>> answers;
-    private final Queue<Frame> waiting = new ArrayDeque<>();
+    private final Function<Frame, List<Frame>> responder;
+    private final Queue<Frame> pending = new ArrayDeque<>();
     private boolean writing;
-    private boolean closeWhenSaid;
+    private boolean closeWhenFlushed;
 
-    TestEnd(Function<Frame, List<Frame>> answers) {
-        this.answers = answers;
+    TestEnd(Function<Frame, List<Frame>> responder) {
+        this.responder = responder;
     }
 
     /** Creates an end that only records and never responds. */
@@ -88,66 +88,66 @@ final class TestEnd implements Pipe.Listener {
         return new Frame.Message(number, new Destination(destination), Body.of(body.getBytes(StandardCharsets.UTF_8)));
     }
 
-    void say(Frame... frames) {
-        synchronized (waiting) {
-            waiting.addAll(List.of(frames));
+    void send(Frame... frames) {
+        synchronized (pending) {
+            pending.addAll(List.of(frames));
         }
         write();
     }
 
     /** Performs one write at a time, as the {@link Pipe} contract requires. */
     private void write() {
-        List<Frame> now;
-        synchronized (waiting) {
-            if (writing || waiting.isEmpty()) {
+        List<Frame> batch;
+        synchronized (pending) {
+            if (writing || pending.isEmpty()) {
                 return;
             }
             writing = true;
-            now = List.copyOf(waiting);
-            waiting.clear();
+            batch = List.copyOf(pending);
+            pending.clear();
         }
-        pipe.join().write(now, () -> {
-            synchronized (waiting) {
+        pipe.join().write(batch, () -> {
+            synchronized (pending) {
                 writing = false;
             }
             write();
-            closeIfAllIsSaid();
+            closeIfFlushed();
         });
     }
 
-    private void closeIfAllIsSaid() {
-        boolean said;
-        synchronized (waiting) {
-            said = closeWhenSaid && !writing && waiting.isEmpty();
+    private void closeIfFlushed() {
+        boolean flushed;
+        synchronized (pending) {
+            flushed = closeWhenFlushed && !writing && pending.isEmpty();
         }
-        if (said) {
+        if (flushed) {
             pipe.join().close();
         }
     }
 
     @Override
     public void opened(Pipe opened) {
-        note();
+        countCallback();
         pipe.complete(opened);
     }
 
     @Override
     public void received(Frame frame) {
-        note();
+        countCallback();
         received.add(frame);
-        answers.apply(frame).forEach(this::say);
+        responder.apply(frame).forEach(this::send);
     }
 
     @Override
     public void malformed(Cause cause, String reason) {
-        note();
-        complaints.add(new Complaint(cause, reason));
+        countCallback();
+        violations.add(new Violation(cause, reason));
         if (cause != Cause.DESTINATION) {
             // Do both atomically; otherwise the completion of an earlier write could close the pipe before this frame
             // is sent
-            synchronized (waiting) {
-                closeWhenSaid = true;
-                waiting.add(new Frame.Refused(reason));
+            synchronized (pending) {
+                closeWhenFlushed = true;
+                pending.add(new Frame.Refused(reason));
             }
             write();
         }
@@ -155,20 +155,20 @@ final class TestEnd implements Pipe.Listener {
 
     @Override
     public void closed(String reason) {
-        note();
+        countCallback();
         end.complete(reason);
     }
 
-    private void note() {
-        told.incrementAndGet();
+    private void countCallback() {
+        callbackCount.incrementAndGet();
         if (end.isDone()) {
-            toldAfterTheEnd.incrementAndGet();
+            callbacksAfterClose.incrementAndGet();
         }
     }
 
     Frame next() {
         try {
-            Frame frame = received.poll(SECONDS, TimeUnit.SECONDS);
+            Frame frame = received.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
             assertThat(frame).as("the next frame").isNotNull();
             return frame;
         } catch (InterruptedException e) {
@@ -176,21 +176,21 @@ final class TestEnd implements Pipe.Listener {
         }
     }
 
-    Complaint complaint() {
+    Violation nextViolation() {
         try {
-            Complaint complaint = complaints.poll(SECONDS, TimeUnit.SECONDS);
-            assertThat(complaint).as("a protocol violation").isNotNull();
-            return complaint;
+            Violation nextViolation = violations.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            assertThat(nextViolation).as("a protocol violation").isNotNull();
+            return nextViolation;
         } catch (InterruptedException e) {
             throw new AssertionError(e);
         }
     }
 
     String end() {
-        return end.orTimeout(SECONDS, TimeUnit.SECONDS).join();
+        return end.orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
     }
 
     Pipe pipe() {
-        return pipe.orTimeout(SECONDS, TimeUnit.SECONDS).join();
+        return pipe.orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
     }
 }

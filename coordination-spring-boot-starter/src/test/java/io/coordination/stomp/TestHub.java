@@ -22,13 +22,13 @@ final class TestHub implements AutoCloseable {
 
     private final boolean secure;
 
-    TestHub(Supplier<TestEnd> newEnd, SslBundle tls) {
+    TestHub(Supplier<TestEnd> endFactory, SslBundle tls) {
         this.secure = tls != null;
         this.transport = new StompTransport(
                 new StompTransport.Settings(0, InetAddress.getLoopbackAddress(), tls),
                 (cause, reason, remote) -> refused.add(cause));
         transport.listen(() -> {
-            TestEnd end = newEnd.get();
+            TestEnd end = endFactory.get();
             ends.add(end);
             return end;
         });
@@ -42,7 +42,7 @@ final class TestHub implements AutoCloseable {
         return URI.create((secure ? "wss" : "ws") + "://localhost:" + transport.port());
     }
 
-    URI door() {
+    URI endpoint() {
         return address().resolve("/coordination");
     }
 

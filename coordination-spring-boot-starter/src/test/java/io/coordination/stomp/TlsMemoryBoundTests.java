@@ -52,7 +52,7 @@ class TlsMemoryBoundTests {
         String keyShares = hello(KEY_SHARES, "0100000100", 6_000);
 
         try (CappedHub hub = new CappedHub(32, keyFile.toString())) {
-            assertThat(BareClient.answerTo(hub.port, hello))
+            assertThat(BareClient.responseTo(hub.port, hello))
                     .as("a ServerHello")
                     .startsWith("\26");
             long limit = hub.retained()
@@ -70,7 +70,7 @@ class TlsMemoryBoundTests {
     }
 
     @Test
-    void theLargestHandshakesAreClosedAndCountedWhileAnInstanceLinks() throws Exception {
+    void oversizedHandshakesAreClosedWithoutBlockingLinks() throws Exception {
         String large = hello(AUTHORITIES, "00023000", 7_500);
         List<BareClient> clients = new ArrayList<>();
         try (TestHub hub = new TestHub(TestEnd::trusting, bundle)) {
@@ -93,30 +93,30 @@ class TlsMemoryBoundTests {
      * Returns the records of the JDK's ClientHello, with {@code count} additional entries in the list of one extension.
      */
     static String hello(int extension, String entryInHex, int count) throws Exception {
-        ByteBuffer hello = helloOfTheJdk();
+        ByteBuffer hello = jdkClientHello();
         // Skip the record and message headers, version and random, and then the session id, cipher suites and
         // compression methods
-        int at = 5 + 4 + 2 + 32;
-        at += 1 + hello.get(at);
-        at += 2 + hello.getShort(at);
-        at += 1 + hello.get(at);
+        int offset = 5 + 4 + 2 + 32;
+        offset += 1 + hello.get(offset);
+        offset += 2 + hello.getShort(offset);
+        offset += 1 + hello.get(offset);
         String bytes = ISO_8859_1.decode(hello.duplicate()).toString();
-        StringBuilder others = new StringBuilder();
+        StringBuilder otherExtensions = new StringBuilder();
         // A server responds only if the list contains the issuer of its certificate
         String list = extension == AUTHORITIES
                 ? withLength(new String(new X500Principal("CN=hub").getEncoded(), ISO_8859_1))
                 : "";
-        for (int next = at + 2, end; next < bytes.length(); next = end) {
+        for (int next = offset + 2, end; next < bytes.length(); next = end) {
             end = next + 4 + hello.getShort(next + 2);
             if (hello.getShort(next) == extension) {
                 list = bytes.substring(next + 6, end);
             } else {
-                others.append(bytes, next, end);
+                otherExtensions.append(bytes, next, end);
             }
         }
         list += new String(HexFormat.of().parseHex(entryInHex), ISO_8859_1).repeat(count);
-        String extensions = others + "\0" + (char) extension + withLength(withLength(list));
-        String message = "\1\0" + withLength(bytes.substring(5 + 4, at) + withLength(extensions));
+        String extensions = otherExtensions + "\0" + (char) extension + withLength(withLength(list));
+        String message = "\1\0" + withLength(bytes.substring(5 + 4, offset) + withLength(extensions));
         StringBuilder records = new StringBuilder();
         for (int i = 0; i < message.length(); i += RECORD_BYTES) {
             records.append("\26\3\3")
@@ -125,7 +125,7 @@ class TlsMemoryBoundTests {
         return records.toString();
     }
 
-    private static ByteBuffer helloOfTheJdk() throws Exception {
+    private static ByteBuffer jdkClientHello() throws Exception {
         SSLEngine engine = SSLContext.getDefault().createSSLEngine();
         engine.setUseClientMode(true);
         ByteBuffer hello = ByteBuffer.allocate(engine.getSession().getPacketBufferSize());

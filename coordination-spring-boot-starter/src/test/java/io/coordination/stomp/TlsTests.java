@@ -25,16 +25,16 @@ import org.springframework.boot.ssl.SslOptions;
 
 class TlsTests {
 
-    private static KeyStore one;
-    private static KeyStore two;
+    private static KeyStore firstKey;
+    private static KeyStore secondKey;
     private static TestHub hub;
 
     @BeforeAll
     static void start(@TempDir Path folder) throws Exception {
         Certificates certificates = new Certificates(folder);
-        one = certificates.key("one");
-        two = certificates.key("two");
-        hub = new TestHub(TestEnd::trusting, Certificates.bundle(one, Certificates.trusting(two)));
+        firstKey = certificates.key("one");
+        secondKey = certificates.key("two");
+        hub = new TestHub(TestEnd::trusting, Certificates.bundle(firstKey, Certificates.trusting(secondKey)));
     }
 
     @AfterAll
@@ -55,42 +55,42 @@ class TlsTests {
     }
 
     @Test
-    void withMatchingCertificatesBothEndsAreAuthenticatedAndLargeMessagesPass() throws Exception {
-        try (StompTransport dialer = transport(Certificates.bundle(two, Certificates.trusting(one)))) {
+    void matchingCertificatesAuthenticateBothEnds() throws Exception {
+        try (StompTransport dialer = transport(Certificates.bundle(secondKey, Certificates.trusting(firstKey)))) {
             hub.ends.clear();
             TestEnd end = TestEnd.dialing();
             dialer.dial(hub.address(), end);
             assertThat(end.pipe().isMutuallyAuthenticated()).isTrue();
-            end.say(new Frame.Hello(Greeting.of(Map.of())));
+            end.send(new Frame.Hello(Greeting.of(Map.of())));
             end.next();
             assertThat(end.next()).isEqualTo(new Frame.Accepted());
             assertThat(hub.nextEnd().pipe().isMutuallyAuthenticated()).isTrue();
             Frame large = new Frame.Message(0, new Destination("echo"), Body.of(new byte[Body.LONGEST]));
-            end.say(large);
+            end.send(large);
             assertThat(end.next()).isEqualTo(large);
         }
     }
 
     @Test
-    void aHubWhoseCertificateIsNotTrustedIsNotSpokenWith() throws Exception {
-        assertThat(failure(Certificates.bundle(two, Certificates.trusting(two)), hub.address()))
+    void untrustedHubIsRejected() throws Exception {
+        assertThat(failure(Certificates.bundle(secondKey, Certificates.trusting(secondKey)), hub.address()))
                 .contains("the TLS connection to wss://localhost")
                 .contains("trusts the other's certificate");
         assertThat(failure(null, hub.address())).contains("the TLS connection to wss://localhost");
     }
 
     @Test
-    void aDialerWhoseCertificateIsNotTrustedIsNotLetIn() throws Exception {
+    void untrustedDialerIsRejected() throws Exception {
         hub.ends.clear();
-        assertThat(failure(Certificates.bundle(one, Certificates.trusting(one)), hub.address()))
+        assertThat(failure(Certificates.bundle(firstKey, Certificates.trusting(firstKey)), hub.address()))
                 .contains("trusts the other's certificate");
         HttpClient withoutCertificate = HttpClient.newBuilder()
                 .sslContext(
-                        Certificates.bundle(null, Certificates.trusting(one)).createSslContext())
+                        Certificates.bundle(null, Certificates.trusting(firstKey)).createSslContext())
                 .build();
         assertThatThrownBy(() -> withoutCertificate
                         .newWebSocketBuilder()
-                        .buildAsync(hub.door(), new WebSocket.Listener() {})
+                        .buildAsync(hub.endpoint(), new WebSocket.Listener() {})
                         .join())
                 .hasRootCauseInstanceOf(IOException.class);
         assertThat(hub.ends).isEmpty();
@@ -98,33 +98,33 @@ class TlsTests {
 
     @Test
     void renewedCertificatesAreUsedForNewLinksAtBothEnds() throws Exception {
-        try (TestHub renewing = new TestHub(TestEnd::trusting, Certificates.bundle(one, Certificates.trusting(two)));
-                StompTransport dialer = transport(Certificates.bundle(two, Certificates.trusting(one)))) {
+        try (TestHub renewing = new TestHub(TestEnd::trusting, Certificates.bundle(firstKey, Certificates.trusting(secondKey)));
+                StompTransport dialer = transport(Certificates.bundle(secondKey, Certificates.trusting(firstKey)))) {
             TestEnd before = TestEnd.dialing();
             dialer.dial(renewing.address(), before);
-            before.say(new Frame.Hello(Greeting.of(Map.of())));
+            before.send(new Frame.Hello(Greeting.of(Map.of())));
             before.next();
             before.next();
 
-            renewing.transport.renew(Certificates.bundle(two, Certificates.trusting(one)));
-            assertThat(failure(Certificates.bundle(two, Certificates.trusting(one)), renewing.address()))
+            renewing.transport.renew(Certificates.bundle(secondKey, Certificates.trusting(firstKey)));
+            assertThat(failure(Certificates.bundle(secondKey, Certificates.trusting(firstKey)), renewing.address()))
                     .contains("trusts the other's certificate");
-            dialer.renew(Certificates.bundle(one, Certificates.trusting(two)));
+            dialer.renew(Certificates.bundle(firstKey, Certificates.trusting(secondKey)));
 
             TestEnd after = TestEnd.dialing();
             dialer.dial(renewing.address(), after);
             assertThat(after.pipe().isMutuallyAuthenticated()).isTrue();
             Frame echo = new Frame.Message(0, new Destination("echo"), Body.of(new byte[1]));
-            before.say(echo);
+            before.send(echo);
             assertThat(before.next()).isEqualTo(echo);
         }
     }
 
     @Test
-    void aBundleNeedsACertificateAndWhomToTrust() throws Exception {
-        SslBundle nobodyTrusted = Certificates.bundle(one, null);
-        SslBundle noKey = Certificates.bundle(null, Certificates.trusting(one));
-        assertThatThrownBy(() -> transport(nobodyTrusted))
+    void bundleRequiresAKeystoreAndATruststore() throws Exception {
+        SslBundle noTruststore = Certificates.bundle(firstKey, null);
+        SslBundle noKey = Certificates.bundle(null, Certificates.trusting(firstKey));
+        assertThatThrownBy(() -> transport(noTruststore))
                 .isInstanceOf(LinkException.class)
                 .hasMessageContaining("truststore");
         assertThatThrownBy(() -> transport(noKey))
@@ -133,8 +133,8 @@ class TlsTests {
     }
 
     @Test
-    void anUnknownCipherIsExplainedAtTheStart() throws Exception {
-        SslBundle good = Certificates.bundle(one, Certificates.trusting(two));
+    void unknownCipherIsReportedAtStartup() throws Exception {
+        SslBundle good = Certificates.bundle(firstKey, Certificates.trusting(secondKey));
         SslBundle unknown =
                 SslBundle.of(good.getStores(), good.getKey(), SslOptions.of(Set.of("TLS_OF_TOMORROW"), null));
         assertThatThrownBy(() -> transport(unknown))
@@ -144,39 +144,39 @@ class TlsTests {
 
     /** Sends more than the socket buffers can hold, so that the TLS layer must buffer encrypted bytes. */
     @Test
-    void allOfAFloodArrives() throws Exception {
-        try (StompTransport dialer = transport(Certificates.bundle(two, Certificates.trusting(one)))) {
+    void largeBurstIsDeliveredCompletely() throws Exception {
+        try (StompTransport dialer = transport(Certificates.bundle(secondKey, Certificates.trusting(firstKey)))) {
             hub.ends.clear();
             TestEnd end = TestEnd.dialing();
             dialer.dial(hub.address(), end);
             end.pipe();
-            end.say(new Frame.Hello(Greeting.of(Map.of())));
+            end.send(new Frame.Hello(Greeting.of(Map.of())));
             end.next();
             assertThat(end.next()).isEqualTo(new Frame.Accepted());
-            TestEnd there = hub.nextEnd();
-            there.next();
-            there.next();
+            TestEnd hubEnd = hub.nextEnd();
+            hubEnd.next();
+            hubEnd.next();
             for (int i = 0; i < 300; i++) {
-                end.say(new Frame.Message(0, new Destination("d"), Body.of(new byte[Body.LONGEST - i])));
+                end.send(new Frame.Message(0, new Destination("d"), Body.of(new byte[Body.LONGEST - i])));
             }
             for (int i = 0; i < 300; i++) {
-                assertThat(there.next())
+                assertThat(hubEnd.next())
                         .isEqualTo(new Frame.Message(0, new Destination("d"), Body.of(new byte[Body.LONGEST - i])));
             }
         }
     }
 
     @Test
-    void tlsAndPlainAreTakenApart() throws Exception {
+    void mismatchBetweenTlsAndPlaintextIsExplained() throws Exception {
         assertThat(failure(null, URI.create("ws://localhost:" + hub.transport.port())))
                 .contains("whether it expects wss or ws");
         try (TestHub plain = TestHub.trusting()) {
             assertThat(failure(
-                            Certificates.bundle(two, Certificates.trusting(one)),
+                            Certificates.bundle(secondKey, Certificates.trusting(firstKey)),
                             URI.create("wss://localhost:" + plain.transport.port())))
                     .contains("the TLS connection to")
                     .contains("that the port uses TLS");
-            try (StompTransport dialer = transport(Certificates.bundle(two, Certificates.trusting(one)))) {
+            try (StompTransport dialer = transport(Certificates.bundle(secondKey, Certificates.trusting(firstKey)))) {
                 TestEnd end = TestEnd.dialing();
                 dialer.dial(plain.address(), end);
                 assertThat(end.pipe().isMutuallyAuthenticated()).isFalse();

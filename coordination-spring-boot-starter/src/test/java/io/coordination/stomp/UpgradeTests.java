@@ -27,8 +27,8 @@ class UpgradeTests {
         hub.close();
     }
 
-    private String answerTo(String input) throws IOException {
-        return BareClient.answerTo(hub.transport.port(), input);
+    private String responseTo(String input) throws IOException {
+        return BareClient.responseTo(hub.transport.port(), input);
     }
 
     private static String replaced(String valid, String part, String replacement) {
@@ -65,8 +65,8 @@ class UpgradeTests {
             v12.stomp      | v12.stomp, v12.stomp
             v12.stomp      | v12 stomp
             """)
-    void aForbiddenRequestIsRefusedAndCounted(String part, String replacement) throws IOException {
-        assertThat(answerTo(replaced(UPGRADE, part, replacement))).startsWith("HTTP/1.1 400 ");
+    void invalidRequestIsRejectedAndCounted(String part, String replacement) throws IOException {
+        assertThat(responseTo(replaced(UPGRADE, part, replacement))).startsWith("HTTP/1.1 400 ");
         assertThat(hub.refused).containsExactly(Cause.MALFORMED);
         assertThat(hub.ends).isEmpty();
     }
@@ -78,8 +78,8 @@ class UpgradeTests {
             Upgrade: websocket  | Upgrade: h2c
             Connection: Upgrade | Connection: close
             """)
-    void aRequestForAnotherProtocolIsToldTheVersion(String part, String replacement) throws IOException {
-        assertThat(answerTo(replaced(UPGRADE, part, replacement)))
+    void otherProtocolGetsUpgradeRequiredWithTheVersion(String part, String replacement) throws IOException {
+        assertThat(responseTo(replaced(UPGRADE, part, replacement)))
                 .startsWith("HTTP/1.1 426 ")
                 .contains("Sec-WebSocket-Version: 13");
     }
@@ -94,16 +94,16 @@ class UpgradeTests {
             v12.stomp           | v11.stomp, v12.stomp
             \\r\\n              | \\n
             """)
-    void anAllowedRequestOpensAWebSocket(String part, String replacement) throws IOException {
-        assertThat(answerTo(replaced(UPGRADE, part, replacement)))
+    void validRequestOpensAWebSocket(String part, String replacement) throws IOException {
+        assertThat(responseTo(replaced(UPGRADE, part, replacement)))
                 .startsWith("HTTP/1.1 101 ")
                 .contains("Sec-WebSocket-Protocol: v12.stomp");
         assertThat(hub.refused).isEmpty();
     }
 
     @Test
-    void aLongRequestIsRefusedAndCounted() throws IOException {
-        assertThat(answerTo("GET / HTTP/1.1\r\nName: " + "x".repeat(Limits.HEAD_BYTES)))
+    void oversizedRequestIsRejectedAndCounted() throws IOException {
+        assertThat(responseTo("GET / HTTP/1.1\r\nName: " + "x".repeat(Limits.HEAD_BYTES)))
                 .startsWith("HTTP/1.1 400 ");
         assertThat(hub.refused).containsExactly(Cause.TOO_LARGE);
     }
@@ -120,21 +120,21 @@ class UpgradeTests {
             Connection:         | Sec-WebSocket-Extensions: deflate\\r\\nConnection: | no extension
             v12.stomp           | v12.stomp, chat                                    | does not support STOMP
             """)
-    void theDialerRefusesAForbiddenAnswer(String part, String replacement, String words) throws Exception {
-        TestEnd end = dialAndAnswer(part, replacement);
-        assertThat(end.end()).contains(words);
+    void dialerRejectsAnInvalidResponse(String part, String replacement, String expectedMessage) throws Exception {
+        TestEnd end = dialAndRespond(part, replacement);
+        assertThat(end.end()).contains(expectedMessage);
         assertThat(end.pipe).isNotDone();
     }
 
     @Test
-    void theDialerTakesTheAnswerOfTomcatWhichIsTheHubOfRelease01() throws Exception {
-        TestEnd end = dialAndAnswer(
+    void dialerAcceptsTheTomcatResponseOfRelease01() throws Exception {
+        TestEnd end = dialAndRespond(
                 "Switching Protocols\r\nUpgrade: websocket\r\nConnection: Upgrade",
                 "\r\nUpgrade: websocket\r\nConnection: upgrade\r\nDate: Sat, 26 Dec 2026 16:00:00 GMT");
         assertThat(end.pipe()).isNotNull();
     }
 
-    private TestEnd dialAndAnswer(String part, String replacement) throws Exception {
+    private TestEnd dialAndRespond(String part, String replacement) throws Exception {
         try (ServerSocket server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
             TestEnd end = TestEnd.silent();
             hub.transport.dial(URI.create("ws://localhost:" + server.getLocalPort()), end);
@@ -145,8 +145,8 @@ class UpgradeTests {
                     request = reader.read(ByteBuffer.wrap(
                             new byte[] {(byte) socket.getInputStream().read()}));
                 }
-                String answer = replaced(HttpUpgrade.answer(request), part, replacement);
-                socket.getOutputStream().write(answer.getBytes(ISO_8859_1));
+                String response = replaced(HttpUpgrade.response(request), part, replacement);
+                socket.getOutputStream().write(response.getBytes(ISO_8859_1));
             }
             return end;
         }
@@ -154,20 +154,20 @@ class UpgradeTests {
 
     @ParameterizedTest
     @CsvSource({"1, '', 1002", "1005, '', 1002", "5000, bye, 1002", "1000, \u00c3(, 1007"})
-    void anInvalidCloseFrameIsAnsweredWithItsCodeAndReported(int code, String text, int answered) throws IOException {
-        String answer = answerTo(UPGRADE + frame(0x88, "" + (char) (code >> 8) + (char) (code & 0xff) + text));
+    void invalidCloseFrameGetsAnErrorCodeAndIsReported(int code, String text, int expectedCode) throws IOException {
+        String response = responseTo(UPGRADE + frame(0x88, "" + (char) (code >> 8) + (char) (code & 0xff) + text));
 
-        ByteBuffer close = ISO_8859_1.encode(answer.substring(answer.indexOf("\r\n\r\n") + 4));
+        ByteBuffer close = ISO_8859_1.encode(response.substring(response.indexOf("\r\n\r\n") + 4));
         assertThat(close.get(0)).isEqualTo((byte) 0x88);
-        assertThat(close.getShort(2)).isEqualTo((short) answered);
-        assertThat(hub.nextEnd().complaint().cause()).isEqualTo(Cause.MALFORMED);
+        assertThat(close.getShort(2)).isEqualTo((short) expectedCode);
+        assertThat(hub.nextEnd().nextViolation().cause()).isEqualTo(Cause.MALFORMED);
     }
 
     @Test
-    void noMessageFollowsTheCloseFrameOfTheHub() throws IOException {
+    void hubSendsNothingAfterItsCloseFrame() throws IOException {
         String frames = "CONNECT\naccept-version:1.2\n\n\0DISCONNECT\n\n\0"
                 + "SUBSCRIBE\nid:0\ndestination:/coordination/*\nack:client\nreceipt:late\n\n\0";
 
-        assertThat(answerTo(UPGRADE + BareClient.message(frames))).endsWith("\u0088\2\3\u00e8");
+        assertThat(responseTo(UPGRADE + BareClient.message(frames))).endsWith("\u0088\2\3\u00e8");
     }
 }

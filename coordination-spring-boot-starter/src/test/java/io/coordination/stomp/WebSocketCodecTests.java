@@ -20,9 +20,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class WebSocketCodecTests {
 
     /** Records control events in a list and concatenates all data. */
-    private static final class Notes implements WebSocketCodec.Listener {
+    private static final class RecordingListener implements WebSocketCodec.Listener {
 
-        final List<String> told = new ArrayList<>();
+        final List<String> events = new ArrayList<>();
         private final ByteArrayOutputStream data = new ByteArrayOutputStream();
         private boolean isText;
 
@@ -36,12 +36,12 @@ class WebSocketCodecTests {
 
         @Override
         public void ping(byte[] payload) {
-            told.add("ping " + new String(payload, StandardCharsets.UTF_8));
+            events.add("ping " + new String(payload, StandardCharsets.UTF_8));
         }
 
         @Override
         public void closed(String reason) {
-            told.add(reason);
+            events.add(reason);
         }
 
         String data() {
@@ -67,33 +67,33 @@ class WebSocketCodecTests {
         return bytes;
     }
 
-    private static Notes read(byte[] bytes, int piece) throws ProtocolException {
-        Notes notes = new Notes();
-        WebSocketCodec reader = new WebSocketCodec(true, notes);
-        for (int from = 0; from < bytes.length; from += piece) {
-            int size = Math.min(piece, bytes.length - from);
+    private static RecordingListener read(byte[] bytes, int chunkSize) throws ProtocolException {
+        RecordingListener listener = new RecordingListener();
+        WebSocketCodec reader = new WebSocketCodec(true, listener);
+        for (int from = 0; from < bytes.length; from += chunkSize) {
+            int size = Math.min(chunkSize, bytes.length - from);
             ByteBuffer next = ByteBuffer.allocate(size).put(bytes, from, size).flip();
             reader.read(next);
             assertThat(next.hasRemaining()).isFalse();
         }
-        return notes;
+        return listener;
     }
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 7, 8, 9, 64, 1_000, 1_000_000})
-    void aMessageOfAnyLengthArrivesInPiecesOfAnySize(int piece) throws Exception {
+    void messageOfAnyLengthIsReadFromChunksOfAnySize(int chunkSize) throws Exception {
         Random random = new Random(6455);
         for (int length : new int[] {0, 1, 7, 8, 9, 125, 126, 127, 65_535, 65_536, 70_001}) {
             byte[] payload = new byte[length];
             random.nextBytes(payload);
-            Notes notes = read(frame(0x82, payload, random.nextInt()), piece);
-            assertThat(notes.data.toByteArray()).isEqualTo(payload);
+            RecordingListener listener = read(frame(0x82, payload, random.nextInt()), chunkSize);
+            assertThat(listener.data.toByteArray()).isEqualTo(payload);
         }
     }
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 5, 1_000})
-    void aTextMayBeCutWithinACharacterAndInterruptedByAPing(int piece) throws Exception {
+    void textCanBeSplitMidCharacterAroundAPing(int chunkSize) throws Exception {
         byte[] text = "a\u00fc\u20ac\ud83d\ude00z".getBytes(StandardCharsets.UTF_8);
         for (int cut = 0; cut <= text.length; cut++) {
             ByteArrayOutputStream frames = new ByteArrayOutputStream();
@@ -101,9 +101,9 @@ class WebSocketCodecTests {
             frames.writeBytes(frame(0x89, "you there".getBytes(StandardCharsets.UTF_8), 5));
             frames.writeBytes(frame(0x80, java.util.Arrays.copyOfRange(text, cut, text.length), 0x7f000001));
             frames.writeBytes(frame(0x88, new byte[] {3, (byte) 0xe8, 'b', 'y', 'e'}, 9));
-            Notes notes = read(frames.toByteArray(), piece);
-            assertThat(notes.data()).isEqualTo("text a\u00fc\u20ac\ud83d\ude00z");
-            assertThat(notes.told).containsExactly("ping you there", "the other end closed it: bye");
+            RecordingListener listener = read(frames.toByteArray(), chunkSize);
+            assertThat(listener.data()).isEqualTo("text a\u00fc\u20ac\ud83d\ude00z");
+            assertThat(listener.events).containsExactly("ping you there", "the other end closed it: bye");
         }
     }
 
@@ -123,7 +123,7 @@ class WebSocketCodecTests {
         "818100000000ff, a text message is not valid UTF-8",
         "818100000000c3, a text message ends in the middle of a character"
     })
-    void whatTheRulesForbidIsNamed(String hex, String problem) {
+    void protocolViolationsAreDescribed(String hex, String problem) {
         assertThatThrownBy(() -> read(HexFormat.of().parseHex(hex), 100))
                 .isInstanceOf(ProtocolException.class)
                 .hasMessage(problem);
@@ -131,7 +131,7 @@ class WebSocketCodecTests {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 999, 1004, 1005, 1006, 1015, 2999, 5000, 65_535})
-    void aReservedCloseCodeIsRefused(int code) {
+    void reservedCloseCodeIsRejected(int code) {
         assertThatThrownBy(() -> read(close(code), 100)).hasMessage("a close frame must not have the code " + code);
     }
 
@@ -143,10 +143,10 @@ class WebSocketCodecTests {
         frames.writeBytes(frame(0x89, new byte[1], 1));
         frames.writeBytes(frame(0x82, new byte[1], 1));
 
-        Notes notes = read(frames.toByteArray(), 100);
+        RecordingListener listener = read(frames.toByteArray(), 100);
 
-        assertThat(notes.told).containsExactly("the other end closed it, with the WebSocket code " + code);
-        assertThat(notes.data.size()).isZero();
+        assertThat(listener.events).containsExactly("the other end closed it, with the WebSocket code " + code);
+        assertThat(listener.data.size()).isZero();
     }
 
     private static byte[] close(int code) {
@@ -154,7 +154,7 @@ class WebSocketCodecTests {
     }
 
     @Test
-    void aLongTextIsCheckedToItsEnd() throws Exception {
+    void longTextIsValidatedToTheEnd() throws Exception {
         byte[] text = "a\ud83d\ude00".repeat(2_000).getBytes(StandardCharsets.UTF_8);
         assertThat(read(frame(0x81, text, 1), 100_000).data.toByteArray()).isEqualTo(text);
 
@@ -165,8 +165,8 @@ class WebSocketCodecTests {
     }
 
     @Test
-    void aServerDoesNotMask() {
-        WebSocketCodec reader = new WebSocketCodec(false, new Notes());
+    void maskedServerFrameIsRejected() {
+        WebSocketCodec reader = new WebSocketCodec(false, new RecordingListener());
         assertThatThrownBy(() -> reader.read(ByteBuffer.wrap(frame(0x82, new byte[1], 1))))
                 .hasMessage("a server frame is masked");
     }

@@ -28,10 +28,10 @@ import org.jspecify.annotations.Nullable;
 public final class BlockingStoreUnderTest implements StoreUnderTest {
 
     private static final Duration STEP = Duration.ofMillis(20);
-    private static final long LONGEST_CALL = TimeUnit.MINUTES.toNanos(1);
+    private static final long CALL_TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final VirtualTime time = new VirtualTime();
-    private final AtomicInteger underWay = new AtomicInteger();
+    private final AtomicInteger inFlight = new AtomicInteger();
     private final LongConsumer clock;
     private final @Nullable WakeUps wakeUps;
     private final LeaseStore store;
@@ -46,7 +46,7 @@ public final class BlockingStoreUnderTest implements StoreUnderTest {
     public BlockingStoreUnderTest(BlockingLeaseStore store, @Nullable WakeUps wakeUps, LongConsumer clock) {
         this.clock = clock;
         this.wakeUps = wakeUps;
-        this.store = new Counted(new ThreadedLeaseStore(store, "store", Duration.ofSeconds(60), time, time));
+        this.store = new CountingLeaseStore(new ThreadedLeaseStore(store, "store", Duration.ofSeconds(60), time, time));
         clock.accept(time.now().micros());
     }
 
@@ -72,21 +72,21 @@ public final class BlockingStoreUnderTest implements StoreUnderTest {
 
     @Override
     public void pass(Duration duration) {
-        for (Duration left = duration; !left.isZero(); ) {
-            Duration step = left.compareTo(STEP) < 0 ? left : STEP;
-            settle();
+        for (Duration remaining = duration; !remaining.isZero(); ) {
+            Duration step = remaining.compareTo(STEP) < 0 ? remaining : STEP;
+            awaitPendingCalls();
             // Advance the store first, because its clock must never be behind that of its clients
             clock.accept(time.now().micros() + step.toNanos() / 1_000);
             time.advance(step);
-            left = left.minus(step);
+            remaining = remaining.minus(step);
         }
-        settle();
+        awaitPendingCalls();
     }
 
-    private void settle() {
-        long begun = System.nanoTime();
-        while (underWay.get() > 0) {
-            if (System.nanoTime() - begun > LONGEST_CALL) {
+    private void awaitPendingCalls() {
+        long startedAt = System.nanoTime();
+        while (inFlight.get() > 0) {
+            if (System.nanoTime() - startedAt > CALL_TIMEOUT_NANOS) {
                 throw new IllegalStateException("The store is not responding.");
             }
             LockSupport.parkNanos(20_000);
@@ -94,36 +94,36 @@ public final class BlockingStoreUnderTest implements StoreUnderTest {
     }
 
     /** Counts the calls in flight. */
-    private final class Counted implements LeaseStore {
+    private final class CountingLeaseStore implements LeaseStore {
 
-        private final LeaseStore real;
+        private final LeaseStore delegate;
 
-        Counted(LeaseStore real) {
-            this.real = real;
+        CountingLeaseStore(LeaseStore delegate) {
+            this.delegate = delegate;
         }
 
         @Override
         public void acquire(LeaseRequest request, Consumer<? super AcquireAnswer> reply) {
-            real.acquire(request, counted(reply));
+            delegate.acquire(request, counted(reply));
         }
 
         @Override
         public void renew(LeaseRequest request, Consumer<? super RenewAnswer> reply) {
-            real.renew(request, counted(reply));
+            delegate.renew(request, counted(reply));
         }
 
         @Override
         public void release(Resource resource, Ticket ticket, Consumer<? super ReleaseAnswer> reply) {
-            real.release(resource, ticket, counted(reply));
+            delegate.release(resource, ticket, counted(reply));
         }
 
         private <A> Consumer<A> counted(Consumer<? super A> reply) {
-            underWay.incrementAndGet();
+            inFlight.incrementAndGet();
             return answer -> {
                 try {
                     reply.accept(answer);
                 } finally {
-                    underWay.decrementAndGet();
+                    inFlight.decrementAndGet();
                 }
             };
         }

@@ -41,7 +41,7 @@ public abstract class ChannelContract {
     protected abstract ChannelsUnderTest newNetwork();
 
     @BeforeEach
-    final void makeNetwork() {
+    final void createNetwork() {
         network = newNetwork();
     }
 
@@ -52,44 +52,44 @@ public abstract class ChannelContract {
     }
 
     @Test
-    void allNodesOfTheListAndWorkersAreLinked() {
+    void listedInstancesAndWorkersAreLinked() {
         ContractNode a = start("a");
         ContractNode b = start("b");
         ContractNode c = start("c");
         ContractNode worker = start("worker");
 
-        untilUp(a, b, c, worker);
-        untilUp(b, a, c, worker);
-        untilUp(c, a, b, worker);
-        untilUp(worker, a, b, c);
+        awaitLinked(a, b, c, worker);
+        awaitLinked(b, a, c, worker);
+        awaitLinked(c, a, b, worker);
+        awaitLinked(worker, a, b, c);
     }
 
     @Test
-    void messagesArriveInTheOrderOfTheirLaneBothWays() {
+    void messagesKeepLaneOrderInBothDirections() {
         ContractNode a = start("a");
         ContractNode b = start("b");
-        untilUp(a, b);
-        untilUp(b, a);
+        awaitLinked(a, b);
+        awaitLinked(b, a);
 
         for (ContractNode from : List.of(a, b)) {
             ContractNode to = from == a ? b : a;
             IntStream.range(0, 500).forEach(i -> {
-                from.say(to, Lane.CONTROL, "c" + i);
-                from.say(to, Lane.DATA, "d" + i);
+                from.send(to, Lane.CONTROL, "c" + i);
+                from.send(to, Lane.DATA, "d" + i);
             });
-            network.await("all messages arrive", () -> to.heard.size() == 1_000);
-            assertThat(to.heardOf("c")).isEqualTo(numbered("c", 500));
-            assertThat(to.heardOf("d")).isEqualTo(numbered("d", 500));
+            network.await("all messages arrive", () -> to.received.size() == 1_000);
+            assertThat(to.receivedWithPrefix("c")).isEqualTo(numbered("c", 500));
+            assertThat(to.receivedWithPrefix("d")).isEqualTo(numbered("d", 500));
             assertThat(to.senders).containsOnly(from.id);
         }
     }
 
     @Test
-    void bodiesOfAnySizeAndContentArriveAsTheyWere() {
+    void bodiesOfAnySizeAndContentArriveUnchanged() {
         ContractNode a = start("a");
         ContractNode b = start("b");
-        untilUp(a, b);
-        untilUp(b, a);
+        awaitLinked(a, b);
+        awaitLinked(b, a);
         List<Body> bodies = new ArrayList<>();
         for (int length : new int[] {0, 1, 2, 127, 128, 1_000, 16_384, Body.LONGEST}) {
             byte[] bytes = new byte[length];
@@ -101,7 +101,7 @@ public abstract class ChannelContract {
 
         for (ContractNode from : List.of(a, b)) {
             ContractNode to = from == a ? b : a;
-            bodies.forEach(body -> assertThat(from.channel.send(to.id.nodeId(), Lane.DATA, ContractNode.TALK, body))
+            bodies.forEach(body -> assertThat(from.channel.send(to.id.nodeId(), Lane.DATA, ContractNode.TEST_DESTINATION, body))
                     .isTrue());
             network.await("all messages arrive", () -> to.bodies.size() == bodies.size());
             assertThat(to.bodies).containsExactlyElementsOf(bodies);
@@ -109,31 +109,31 @@ public abstract class ChannelContract {
     }
 
     @Test
-    void dataIsRefusedWhenTheLaneIsFullAndTakenAgainLater() {
+    void fullLaneRejectsDataUntilItDrains() {
         ContractNode a = start("a");
         ContractNode b = start("b");
-        untilUp(a, b);
+        awaitLinked(a, b);
         Body large = Body.of(new byte[Body.LONGEST]);
-        int taken = 0;
-        while (a.channel.send("b", Lane.DATA, ContractNode.TALK, large)) {
-            taken++;
-            assertThat(taken).as("queued messages").isLessThan(100_000);
+        int accepted = 0;
+        while (a.channel.send("b", Lane.DATA, ContractNode.TEST_DESTINATION, large)) {
+            accepted++;
+            assertThat(accepted).as("queued messages").isLessThan(100_000);
         }
-        int all = taken;
+        int total = accepted;
         assertThat(a.channel.counts().dropped(Lane.DATA)).isEqualTo(1);
 
-        network.await("the accepted messages arrive", () -> b.bodies.size() == all);
+        network.await("the accepted messages arrive", () -> b.bodies.size() == total);
 
-        assertThat(a.channel.send("b", Lane.DATA, ContractNode.TALK, large)).isTrue();
+        assertThat(a.channel.send("b", Lane.DATA, ContractNode.TEST_DESTINATION, large)).isTrue();
     }
 
     @Test
-    void nothingIsSentToWhoIsNotThere() {
+    void sendToUnlinkedInstanceIsDropped() {
         ContractNode a = start("a");
 
-        assertThat(a.channel.send("b", Lane.CONTROL, ContractNode.TALK, Body.of(new byte[0])))
+        assertThat(a.channel.send("b", Lane.CONTROL, ContractNode.TEST_DESTINATION, Body.of(new byte[0])))
                 .isFalse();
-        assertThat(a.channel.send("nobody", Lane.CONTROL, ContractNode.TALK, Body.of(new byte[0])))
+        assertThat(a.channel.send("nobody", Lane.CONTROL, ContractNode.TEST_DESTINATION, Body.of(new byte[0])))
                 .isFalse();
 
         assertThat(a.channel.counts().dropped(Lane.CONTROL)).isEqualTo(2);
@@ -143,11 +143,11 @@ public abstract class ChannelContract {
     }
 
     @Test
-    void aBrokenLinkIsOpenedAgain() {
+    void brokenLinkIsReopened() {
         ContractNode a = start("a");
         ContractNode b = start("b");
-        untilUp(a, b);
-        untilUp(b, a);
+        awaitLinked(a, b);
+        awaitLinked(b, a);
 
         network.breakPipes("b");
 
@@ -155,18 +155,18 @@ public abstract class ChannelContract {
                 "the link is reopened",
                 () -> a.channel.counts().opened() == 2 && b.channel.counts().opened() == 2);
         network.await("messages are delivered", () -> {
-            a.say(b, Lane.CONTROL, "again");
-            return b.heard.contains("again");
+            a.send(b, Lane.CONTROL, "again");
+            return b.received.contains("again");
         });
         assertThat(b.member("a").process()).isEqualTo(a.id);
     }
 
     @Test
-    void whoSaysGoodbyeIsGoneAtOnceAndItsSuccessorIsAnotherProcess() {
+    void closedInstanceIsGoneImmediatelyAndCanRestart() {
         ContractNode a = start("a");
         ContractNode b = start("b");
-        untilUp(a, b);
-        untilUp(b, a);
+        awaitLinked(a, b);
+        awaitLinked(b, a);
 
         b.channel.close();
         network.await("b is gone", () -> a.member("b").state() == MemberState.GONE && a.changes.size() >= 2);
@@ -175,7 +175,7 @@ public abstract class ChannelContract {
                 .anySatisfy(change -> assertThat(change.now().problem()).contains("b/1"));
 
         ContractNode successor = start("b", 2);
-        untilUp(a, successor);
+        awaitLinked(a, successor);
         network.await("a is notified of the successor", () -> a.changes.size() >= 3);
         assertThat(a.changes.stream()
                         .filter(change -> change.now().node().equals("b"))
@@ -184,25 +184,25 @@ public abstract class ChannelContract {
     }
 
     @Test
-    void whoDoesNotKnowTheSecretIsRefused() {
+    void instanceWithWrongSecretIsRefused() {
         ContractNode a = start("a");
-        ContractNode stranger = node("b", 1, builder -> builder.secret(Secret.of("some other secret of tests")));
-        ContractNode strangeWorker = node("z", 1, builder -> builder.secret(Secret.of("some other secret of tests")));
+        ContractNode nodeWithWrongSecret = node("b", 1, builder -> builder.secret(Secret.of("some other secret of tests")));
+        ContractNode workerWithWrongSecret = node("z", 1, builder -> builder.secret(Secret.of("some other secret of tests")));
 
         network.await(
                 "refusals",
                 () -> a.channel.counts().refused(Cause.SECRET) >= 1
-                        && strangeWorker.channel.counts().refused(Cause.SECRET) >= 1);
+                        && workerWithWrongSecret.channel.counts().refused(Cause.SECRET) >= 1);
         assertThat(a.member("b").state()).isEqualTo(MemberState.GONE);
         assertThat(a.channel.counts().opened()).isZero();
-        assertThat(stranger.member("a").state()).isEqualTo(MemberState.GONE);
+        assertThat(nodeWithWrongSecret.member("a").state()).isEqualTo(MemberState.GONE);
         network.await(
                 "the refusal reason is reported",
-                () -> String.valueOf(strangeWorker.member("a").problem()).contains("secret"));
+                () -> String.valueOf(workerWithWrongSecret.member("a").problem()).contains("secret"));
     }
 
     @Test
-    void whoIsOfAnotherClusterIsRefusedInWords() {
+    void instanceOfAnotherClusterIsRefusedWithReason() {
         ContractNode a = start("a");
         ContractNode other = node("b", 1, builder -> builder.cluster("other"));
 
@@ -213,9 +213,9 @@ public abstract class ChannelContract {
     }
 
     @Test
-    void whoseClockIsFarOffIsRefusedInWords() {
+    void instanceWithSkewedClockIsRefusedWithReason() {
         ContractNode a = start("a");
-        node("b", 1, ahead(Duration.ofSeconds(30)), builder -> {});
+        node("b", 1, clockAheadBy(Duration.ofSeconds(30)), builder -> {});
 
         network.await(
                 "the refusal reason is reported", () -> String.valueOf(a.member("b").problem()).contains("clock"));
@@ -223,10 +223,10 @@ public abstract class ChannelContract {
     }
 
     @Test
-    void aSecondProcessOfANodeIsRefusedWhileTheFirstAnswers() {
+    void duplicateNodeIdIsRefusedWhileFirstIsAlive() {
         ContractNode a = start("a");
         ContractNode worker = start("worker");
-        untilUp(a, worker);
+        awaitLinked(a, worker);
 
         ContractNode second = start("worker", 2);
 
@@ -236,11 +236,11 @@ public abstract class ChannelContract {
         assertThat(a.member("worker").process()).isEqualTo(worker.id);
 
         worker.channel.close();
-        untilUp(a, second);
+        awaitLinked(a, second);
     }
 
     @Test
-    void whoAnswersAtTheAddressOfAnotherIsRefused() {
+    void wrongInstanceAtListedAddressIsRefused() {
         ContractNode a =
                 node("a", 1, builder -> builder.members(Map.of("a", network.address("a"), "b", network.address("c"))));
         start("c");
@@ -251,10 +251,10 @@ public abstract class ChannelContract {
     }
 
     @Test
-    void messagesThatNobodyReceivesAreCountedAndTheLinkStays() {
+    void messageWithoutReceiverIsCountedAndKeepsLink() {
         ContractNode a = start("a");
         ContractNode b = start("b");
-        untilUp(a, b);
+        awaitLinked(a, b);
         network.await("both are notified of the link", () -> !a.changes.isEmpty() && !b.changes.isEmpty());
         int changes = a.changes.size() + b.changes.size();
 
@@ -262,60 +262,60 @@ public abstract class ChannelContract {
             a.channel.send("b", Lane.CONTROL, new Destination("nowhere"), Body.of(new byte[0]));
             return b.channel.counts().refused(Cause.DESTINATION) >= 1;
         });
-        a.say(b, Lane.CONTROL, "still here");
-        network.await("messages are delivered", () -> b.heard.contains("still here"));
+        a.send(b, Lane.CONTROL, "still here");
+        network.await("messages are delivered", () -> b.received.contains("still here"));
 
         assertThat(a.changes.size() + b.changes.size()).isEqualTo(changes);
     }
 
     @Test
-    void aDestinationHasOneReceiver() {
+    void destinationAllowsOnlyOneReceiver() {
         ContractNode a = start("a");
 
         assertThatIllegalStateException()
-                .isThrownBy(() -> a.channel.receive(ContractNode.TALK, (from, body) -> {}))
+                .isThrownBy(() -> a.channel.receive(ContractNode.TEST_DESTINATION, (from, body) -> {}))
                 .withMessageContaining("talk");
     }
 
     @Test
-    void aReceiverThatFailsLosesOneMessageOnly() {
+    void failingReceiverLosesOnlyOneMessage() {
         ContractNode a = start("a");
         ContractNode b = start("b");
         b.channel.receive(new Destination("fails"), (from, body) -> {
             throw new IllegalArgumentException("on purpose");
         });
-        untilUp(a, b);
+        awaitLinked(a, b);
 
         a.channel.send("b", Lane.CONTROL, new Destination("fails"), Body.of(new byte[0]));
-        a.say(b, Lane.CONTROL, "after it");
+        a.send(b, Lane.CONTROL, "after it");
 
-        network.await("the next message arrives", () -> b.heard.contains("after it"));
+        network.await("the next message arrives", () -> b.received.contains("after it"));
     }
 
     @Test
-    void pingsTellHowLongARoundTripTakesAndHowFarClocksAreApart() {
-        Duration apart = Duration.ofMinutes(1);
-        Consumer<PeerChannelBuilder> tolerant = builder -> builder.maxClockDifference(apart.multipliedBy(2));
+    void pingsMeasureRoundTripAndClockDifference() {
+        Duration clockOffset = Duration.ofMinutes(1);
+        Consumer<PeerChannelBuilder> tolerant = builder -> builder.maxClockDifference(clockOffset.multipliedBy(2));
         ContractNode a = node("a", 1, tolerant);
-        ContractNode b = node("b", 1, ahead(apart), tolerant);
-        untilUp(b, a);
+        ContractNode b = node("b", 1, clockAheadBy(clockOffset), tolerant);
+        awaitLinked(b, a);
 
         for (ContractNode node : List.of(a, b)) {
             String other = node == a ? "b" : "a";
             network.await("a pong arrives", () -> node.member(other).roundTrip() != null);
             // The estimate may be off by half the round-trip time
             assertThat(node.member(other).clockDifference())
-                    .isCloseTo(node == a ? apart : apart.negated(), Duration.ofSeconds(5));
+                    .isCloseTo(node == a ? clockOffset : clockOffset.negated(), Duration.ofSeconds(5));
             assertThat(node.member(other).sameGroup()).isTrue();
         }
     }
 
     @Test
-    void anotherGroupIsNotedAndNoReasonNotToLink() {
+    void differentGroupIsReportedButStillLinks() {
         ContractNode a = start("a");
         ContractNode b = node("b", 1, builder -> builder.group("another"));
-        untilUp(a, b);
-        untilUp(b, a);
+        awaitLinked(a, b);
+        awaitLinked(b, a);
 
         assertThat(a.member("b").sameGroup()).isFalse();
         assertThat(b.member("a").sameGroup()).isFalse();
@@ -345,10 +345,10 @@ public abstract class ChannelContract {
         return node;
     }
 
-    private TimeSource ahead(Duration by) {
+    private TimeSource clockAheadBy(Duration offset) {
         return () -> {
             Moment now = network.time().now();
-            return new Moment(now.nanos(), now.micros() + by.toNanos() / 1_000);
+            return new Moment(now.nanos(), now.micros() + offset.toNanos() / 1_000);
         };
     }
 
@@ -363,7 +363,7 @@ public abstract class ChannelContract {
         return builder.members(members).cluster("contract").group("one").secret(SECRET);
     }
 
-    private void untilUp(ContractNode node, ContractNode... others) {
+    private void awaitLinked(ContractNode node, ContractNode... others) {
         for (ContractNode other : others) {
             network.await(other.id + " is up for " + node.id, () -> {
                 Member member = node.find(other.id.nodeId());

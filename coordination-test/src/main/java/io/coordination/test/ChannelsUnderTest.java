@@ -38,7 +38,7 @@ public interface ChannelsUnderTest extends AutoCloseable {
      * @param description a human-readable description of the condition
      * @param condition the condition, which is evaluated repeatedly
      */
-    void await(String what, BooleanSupplier condition);
+    void await(String description, BooleanSupplier condition);
 
     /**
      * Breaks the connections of an instance, as a router restart would.

@@ -20,11 +20,11 @@ import org.jspecify.annotations.Nullable;
 /** One process in a {@link ChannelContract} test, which records the messages that it receives. */
 final class ContractNode {
 
-    static final Destination TALK = new Destination("talk");
+    static final Destination TEST_DESTINATION = new Destination("talk");
 
     final ProcessId id;
     final PeerChannel channel;
-    final Queue<String> heard = new ConcurrentLinkedQueue<>();
+    final Queue<String> received = new ConcurrentLinkedQueue<>();
     final Queue<Body> bodies = new ConcurrentLinkedQueue<>();
     final Queue<ProcessId> senders = new ConcurrentLinkedQueue<>();
     final Queue<MemberChange> changes = new ConcurrentLinkedQueue<>();
@@ -32,20 +32,20 @@ final class ContractNode {
     ContractNode(ProcessId id, PeerChannel channel) {
         this.id = id;
         this.channel = channel;
-        channel.receive(TALK, (from, body) -> {
+        channel.receive(TEST_DESTINATION, (from, body) -> {
             senders.add(from);
             bodies.add(body);
-            heard.add(new String(body.bytes(), UTF_8));
+            received.add(new String(body.bytes(), UTF_8));
         });
         Channel.Subscription unused = channel.watch(changes::add);
     }
 
-    void say(ContractNode to, Lane lane, String text) {
-        channel.send(to.id.nodeId(), lane, TALK, Body.of(text.getBytes(UTF_8)));
+    void send(ContractNode to, Lane lane, String text) {
+        channel.send(to.id.nodeId(), lane, TEST_DESTINATION, Body.of(text.getBytes(UTF_8)));
     }
 
-    List<String> heardOf(String prefix) {
-        return heard.stream().filter(text -> text.startsWith(prefix)).toList();
+    List<String> receivedWithPrefix(String prefix) {
+        return received.stream().filter(text -> text.startsWith(prefix)).toList();
     }
 
     Member member(String node) {

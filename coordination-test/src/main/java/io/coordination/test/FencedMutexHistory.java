@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FencedMutexHistory {
 
-    private final TreeMap<FencingToken, Turn> turns = new TreeMap<>();
+    private final TreeMap<FencingToken, Grant> grants = new TreeMap<>();
 
     /**
      * Records a grant.
@@ -25,8 +25,8 @@ public final class FencedMutexHistory {
      * @param requested the time at which the call started
      * @param granted the time at which it ended, on the same clock
      */
-    public void granted(FencingToken token, long asked, long granted) {
-        if (turns.put(token, new Turn(asked, granted)) != null) {
+    public void granted(FencingToken token, long requested, long granted) {
+        if (grants.put(token, new Grant(requested, granted)) != null) {
             throw new IllegalArgumentException("The token " + token + " was granted twice.");
         }
     }
@@ -39,27 +39,27 @@ public final class FencedMutexHistory {
      * @param ended the time at which it ended, on the same clock
      */
     public void released(FencingToken token, long began, long ended) {
-        Turn turn = turns.get(token);
-        if (turn == null) {
+        Grant grant = grants.get(token);
+        if (grant == null) {
             throw new IllegalArgumentException("The token " + token + " was never granted.");
         }
-        turn.releaseBegan = began;
-        turn.releaseEnded = ended;
+        grant.releaseBegan = began;
+        grant.releaseEnded = ended;
     }
 
     /** {@return the reason why the history is not linearizable, or null if it is} */
     public @Nullable String objection() {
         long now = Long.MIN_VALUE;
         FencingToken previous = null;
-        for (var entry : turns.entrySet()) {
-            Turn turn = entry.getValue();
-            now = Math.max(now, turn.asked);
-            if (now > turn.granted) {
-                return "The grant of token " + entry.getKey() + " ended at " + turn.granted + ", but the lease of token " + previous + " cannot have ended before " + now + ".";
+        for (var entry : grants.entrySet()) {
+            Grant grant = entry.getValue();
+            now = Math.max(now, grant.requested);
+            if (now > grant.granted) {
+                return "The grant of token " + entry.getKey() + " ended at " + grant.granted + ", but the lease of token " + previous + " cannot have ended before " + now + ".";
             }
-            if (turn.releaseEnded != null) {
-                now = Math.max(now, turn.releaseBegan);
-                if (now > turn.releaseEnded) {
+            if (grant.releaseEnded != null) {
+                now = Math.max(now, grant.releaseBegan);
+                if (now > grant.releaseEnded) {
                     return "The release of token " + entry.getKey() + " ended before it could have taken effect.";
                 }
             }
@@ -70,20 +70,20 @@ public final class FencedMutexHistory {
 
     /** {@return the number of recorded grants} */
     public int size() {
-        return turns.size();
+        return grants.size();
     }
 
-    private static final class Turn {
+    private static final class Grant {
 
-        private final long asked;
+        private final long requested;
         private final long granted;
         private long releaseBegan;
 
         /** Null if the lease was lost or never released. */
         private @Nullable Long releaseEnded;
 
-        Turn(long asked, long granted) {
-            this.asked = asked;
+        Grant(long requested, long granted) {
+            this.requested = requested;
             this.granted = granted;
         }
     }

@@ -28,14 +28,14 @@ public final class InMemoryNetwork {
     private static final int FRAME_BYTES = 128;
 
     /** The number of bytes that a sender can write without waiting, like a socket's send buffer. */
-    private static final int BUFFERED = 1 << 20;
+    private static final int SEND_BUFFER_BYTES = 1 << 20;
 
     private final TimeSource time;
     private final Scheduler scheduler;
     private final long delay;
     private final long bytesPerSecond;
     private final ReentrantLock lock = new ReentrantLock();
-    private final Map<URI, Listening> listening = new HashMap<>();
+    private final Map<URI, Endpoint> endpoints = new HashMap<>();
     private final Set<InMemoryPipe> pipes = new HashSet<>();
     private final Set<String> unplugged = new HashSet<>();
 
@@ -78,7 +78,7 @@ public final class InMemoryNetwork {
      * @param node the node id
      */
     public void breakPipes(String node) {
-        snapshot(pipe -> pipe.isOf(node)).forEach(pipe -> pipe.end("the connection was reset."));
+        snapshot(pipe -> pipe.involves(node)).forEach(pipe -> pipe.end("the connection was reset."));
     }
 
     /** Silently drops all data from and to the instance with the given node id. */
@@ -91,26 +91,26 @@ public final class InMemoryNetwork {
         locked(() -> unplugged.remove(node));
     }
 
-    private List<InMemoryPipe> snapshot(Predicate<InMemoryPipe> which) {
+    private List<InMemoryPipe> snapshot(Predicate<InMemoryPipe> filter) {
         List<InMemoryPipe> found = new ArrayList<>();
-        locked(() -> pipes.stream().filter(which).forEach(found::add));
+        locked(() -> pipes.stream().filter(filter).forEach(found::add));
         return found;
     }
 
-    private void locked(Runnable step) {
+    private void locked(Runnable action) {
         lock.lock();
         try {
-            step.run();
+            action.run();
         } finally {
             lock.unlock();
         }
     }
 
-    private void later(long at, Runnable action) {
+    private void schedule(long at, Runnable action) {
         scheduler.at(at, action);
     }
 
-    private record Listening(String node, Transport.Acceptor acceptor) {}
+    private record Endpoint(String node, Transport.Acceptor acceptor) {}
 
     private final class InMemoryTransport implements Transport {
 
@@ -122,57 +122,57 @@ public final class InMemoryNetwork {
 
         @Override
         public void listen(Acceptor acceptor) {
-            locked(() -> listening.put(address(node), new Listening(node, acceptor)));
+            locked(() -> endpoints.put(address(node), new Endpoint(node, acceptor)));
         }
 
         @Override
         public void dial(URI address, Pipe.Listener listener) {
             long arrival = time.now().nanos() + delay;
-            later(
+            schedule(
                     arrival,
                     () -> locked(() -> {
-                        Listening there = listening.get(address);
-                        if (there == null || unplugged.contains(node) || unplugged.contains(there.node)) {
-                            later(arrival, () -> listener.closed("nothing is listening at " + address + "."));
+                        Endpoint remote = endpoints.get(address);
+                        if (remote == null || unplugged.contains(node) || unplugged.contains(remote.node)) {
+                            schedule(arrival, () -> listener.closed("nothing is listening at " + address + "."));
                             return;
                         }
-                        InMemoryPipe dialer = new InMemoryPipe(node, there.node, listener);
-                        InMemoryPipe acceptor = new InMemoryPipe(there.node, node, there.acceptor.accept());
+                        InMemoryPipe dialer = new InMemoryPipe(node, remote.node, listener);
+                        InMemoryPipe acceptor = new InMemoryPipe(remote.node, node, remote.acceptor.accept());
                         dialer.other = acceptor;
                         acceptor.other = dialer;
                         pipes.add(dialer);
                         pipes.add(acceptor);
-                        later(arrival, () -> acceptor.listener.opened(acceptor));
-                        later(arrival + delay, () -> dialer.listener.opened(dialer));
+                        schedule(arrival, () -> acceptor.listener.opened(acceptor));
+                        schedule(arrival + delay, () -> dialer.listener.opened(dialer));
                     }));
         }
 
         @Override
         public void close() {
-            locked(() -> listening.remove(address(node)));
+            locked(() -> endpoints.remove(address(node)));
             // Close after the write in progress, which a link's closing frame may be waiting for
-            snapshot(pipe -> pipe.here.equals(node))
-                    .forEach(pipe -> locked(() -> later(Math.max(time.now().nanos(), pipe.wireFreeAt), pipe::close)));
+            snapshot(pipe -> pipe.localNode.equals(node))
+                    .forEach(pipe -> locked(() -> schedule(Math.max(time.now().nanos(), pipe.wireFreeAt), pipe::close)));
         }
     }
 
     private final class InMemoryPipe implements Pipe {
 
-        private final String here;
-        private final String there;
+        private final String localNode;
+        private final String remote;
         private final Listener listener;
         private InMemoryPipe other = this;
         private long wireFreeAt;
         private boolean ended;
 
-        InMemoryPipe(String here, String there, Listener listener) {
-            this.here = here;
-            this.there = there;
+        InMemoryPipe(String localNode, String remote, Listener listener) {
+            this.localNode = localNode;
+            this.remote = remote;
             this.listener = listener;
         }
 
-        boolean isOf(String node) {
-            return here.equals(node) || there.equals(node);
+        boolean involves(String node) {
+            return localNode.equals(node) || remote.equals(node);
         }
 
         @Override
@@ -181,9 +181,9 @@ public final class InMemoryNetwork {
                 long now = time.now().nanos();
                 for (Frame frame : frames) {
                     wireFreeAt = Math.max(wireFreeAt, now) + nanos(size(frame));
-                    later(wireFreeAt + delay, () -> other.arrive(frame));
+                    schedule(wireFreeAt + delay, () -> other.arrive(frame));
                 }
-                later(Math.max(now, wireFreeAt - nanos(BUFFERED)), written);
+                schedule(Math.max(now, wireFreeAt - nanos(SEND_BUFFER_BYTES)), written);
             });
         }
 
@@ -199,11 +199,11 @@ public final class InMemoryNetwork {
 
         @Override
         public String remote() {
-            return there;
+            return remote;
         }
 
         private void arrive(Frame frame) {
-            if (!ended && !unplugged.contains(here) && !unplugged.contains(there)) {
+            if (!ended && !unplugged.contains(localNode) && !unplugged.contains(remote)) {
                 listener.received(frame);
             }
         }
@@ -216,9 +216,9 @@ public final class InMemoryNetwork {
                 ended = true;
                 pipes.remove(this);
                 long now = time.now().nanos();
-                later(now, () -> listener.closed(reason));
-                if (!unplugged.contains(here) && !unplugged.contains(there)) {
-                    later(Math.max(now, wireFreeAt) + delay, () -> other.end("the other end closed the connection."));
+                schedule(now, () -> listener.closed(reason));
+                if (!unplugged.contains(localNode) && !unplugged.contains(remote)) {
+                    schedule(Math.max(now, wireFreeAt) + delay, () -> other.end("the other end closed the connection."));
                 }
             });
         }

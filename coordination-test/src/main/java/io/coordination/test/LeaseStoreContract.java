@@ -35,37 +35,37 @@ public abstract class LeaseStoreContract {
 
     private final AtomicLong micros = new AtomicLong(1_700_000_000_000_000L);
 
-    private StoreUnderTest under;
+    private StoreUnderTest fixture;
 
     /** {@return an empty store} */
     protected abstract StoreUnderTest newStore();
 
     @BeforeEach
-    final void makeStore() {
-        under = newStore();
+    final void createStore() {
+        fixture = newStore();
     }
 
     @Test
-    void grantsAFreeResourceAndRefusesItWhileItIsHeld() {
+    void grantsFreeResourceAndRefusesHeldResource() {
         Resource seat = Resource.of("seat", "free");
         granted(acquire(seat, ticket(A), LEASE));
 
         AcquireAnswer.Busy busy = busy(acquire(seat, ticket(B), LEASE));
 
-        assertThat(busy.remaining()).isPositive().isLessThanOrEqualTo(LEASE.plus(under.slack()));
+        assertThat(busy.remaining()).isPositive().isLessThanOrEqualTo(LEASE.plus(fixture.slack()));
     }
 
     @Test
-    void countsFromNoLaterThanTheAttemptWasSent() {
+    void leaseStartsNoLaterThanRequestWasSent() {
         LeaseRequest request = request(Resource.of("seat", "counts"), ticket(A), LEASE);
         AcquireAnswer.Granted granted =
-                granted(this.<AcquireAnswer>reply(r -> under.store().acquire(request, r)));
+                granted(this.<AcquireAnswer>reply(r -> fixture.store().acquire(request, r)));
         assertThat(granted.countsFrom().nanos())
                 .isLessThanOrEqualTo(request.sentAt().nanos());
     }
 
     @Test
-    void grantsWhatWasReleased() {
+    void grantsReleasedResource() {
         Resource seat = Resource.of("seat", "released");
         Ticket first = ticket(A);
         granted(acquire(seat, first, LEASE));
@@ -74,20 +74,20 @@ public abstract class LeaseStoreContract {
     }
 
     @Test
-    void grantsWhatHasRunOutAndObeysTheLengthAskedFor() {
-        Resource brief = Resource.of("seat", "brief");
-        Resource lasting = Resource.of("seat", "lasting");
-        granted(acquire(brief, ticket(A), Duration.ofMillis(200)));
-        granted(acquire(lasting, ticket(A), Duration.ofSeconds(60)));
+    void leaseExpiresAfterRequestedDuration() {
+        Resource shortLived = Resource.of("seat", "brief");
+        Resource longLived = Resource.of("seat", "lasting");
+        granted(acquire(shortLived, ticket(A), Duration.ofMillis(200)));
+        granted(acquire(longLived, ticket(A), Duration.ofSeconds(60)));
 
-        under.pass(Duration.ofMillis(400).plus(under.slack()));
+        fixture.pass(Duration.ofMillis(400).plus(fixture.slack()));
 
-        granted(acquire(brief, ticket(B), LEASE));
-        busy(acquire(lasting, ticket(B), LEASE));
+        granted(acquire(shortLived, ticket(B), LEASE));
+        busy(acquire(longLived, ticket(B), LEASE));
     }
 
     @Test
-    void basesRiseThroughReleaseExpiryAndManyOtherNames() {
+    void tokenBasesIncreaseAcrossReleasesAndExpiry() {
         Resource seat = Resource.of("seat", "bases");
         List<Long> bases = new ArrayList<>();
         for (int i = 0; i < 5; i++) {
@@ -96,7 +96,7 @@ public abstract class LeaseStoreContract {
             release(seat, ticket);
         }
         bases.add(granted(acquire(seat, ticket(A), Duration.ofMillis(100))).tokenBase());
-        under.pass(Duration.ofMillis(200).plus(under.slack()));
+        fixture.pass(Duration.ofMillis(200).plus(fixture.slack()));
         for (int i = 0; i < 200; i++) {
             Resource other = Resource.of("one-off", Integer.toString(i));
             Ticket ticket = ticket(A);
@@ -108,64 +108,64 @@ public abstract class LeaseStoreContract {
     }
 
     @Test
-    void aRepeatedAttemptOfTheHolderKeepsItsBaseAndProlongs() {
+    void repeatedAcquireKeepsTokenBaseAndExtendsLease() {
         Resource seat = Resource.of("seat", "repeated");
         Ticket ticket = ticket(A);
         long base = granted(acquire(seat, ticket, LEASE)).tokenBase();
-        under.pass(LEASE.dividedBy(2));
+        fixture.pass(LEASE.dividedBy(2));
         assertThat(granted(acquire(seat, ticket, LEASE)).tokenBase()).isEqualTo(base);
-        under.pass(LEASE.dividedBy(2).plus(LEASE.dividedBy(4)));
+        fixture.pass(LEASE.dividedBy(2).plus(LEASE.dividedBy(4)));
         busy(acquire(seat, ticket(B), LEASE));
     }
 
     @Test
-    void aRenewalProlongsTheLease() {
+    void renewalExtendsLease() {
         Resource seat = Resource.of("seat", "renewed");
         Ticket ticket = ticket(A);
         granted(acquire(seat, ticket, LEASE));
-        under.pass(LEASE.dividedBy(2));
+        fixture.pass(LEASE.dividedBy(2));
         assertThat(renew(seat, ticket, LEASE)).isInstanceOf(RenewAnswer.Renewed.class);
-        under.pass(LEASE.dividedBy(2).plus(LEASE.dividedBy(4)));
+        fixture.pass(LEASE.dividedBy(2).plus(LEASE.dividedBy(4)));
         busy(acquire(seat, ticket(B), LEASE));
     }
 
     @Test
-    void aRenewalNeverShortensTheLease() {
+    void renewalNeverShortensLease() {
         Resource seat = Resource.of("seat", "not-shortened");
         Ticket ticket = ticket(A);
         granted(acquire(seat, ticket, LEASE));
         assertThat(renew(seat, ticket, Duration.ofMillis(100))).isInstanceOf(RenewAnswer.Renewed.class);
-        under.pass(Duration.ofMillis(200).plus(under.slack()));
+        fixture.pass(Duration.ofMillis(200).plus(fixture.slack()));
         busy(acquire(seat, ticket(B), LEASE));
     }
 
     @Test
-    void aRenewalForAMinimumHoldLastsUntilItIsReleased() {
-        if (under.store().longestLease().compareTo(LockOptions.LONGEST) < 0) {
+    void renewalForMinimumHoldLastsUntilRelease() {
+        if (fixture.store().longestLease().compareTo(LockOptions.LONGEST) < 0) {
             return;
         }
         Resource seat = Resource.of("seat", "minimum-hold");
-        Duration brief = Duration.ofMillis(100);
+        Duration shortLived = Duration.ofMillis(100);
         Ticket ticket = ticket(A);
         Ticket next = ticket(B);
-        granted(acquire(seat, ticket, brief));
+        granted(acquire(seat, ticket, shortLived));
         assertThat(renew(seat, ticket, LockOptions.LONGEST)).isInstanceOf(RenewAnswer.Renewed.class);
-        assertThat(renew(seat, ticket, brief)).isInstanceOf(RenewAnswer.Renewed.class);
-        under.pass(brief.multipliedBy(2).plus(under.slack()));
-        busy(acquire(seat, next, brief));
+        assertThat(renew(seat, ticket, shortLived)).isInstanceOf(RenewAnswer.Renewed.class);
+        fixture.pass(shortLived.multipliedBy(2).plus(fixture.slack()));
+        busy(acquire(seat, next, shortLived));
 
         release(seat, ticket);
-        granted(acquire(seat, next, brief));
-        under.pass(brief.multipliedBy(2).plus(under.slack()));
+        granted(acquire(seat, next, shortLived));
+        fixture.pass(shortLived.multipliedBy(2).plus(fixture.slack()));
         granted(acquire(seat, ticket(A), LEASE));
     }
 
     @Test
-    void aStaleHolderCanNeitherRenewNorReleaseItsSuccessor() {
+    void staleHolderCannotRenewOrReleaseSuccessor() {
         Resource seat = Resource.of("seat", "stale");
         Ticket stale = ticket(A);
         granted(acquire(seat, stale, Duration.ofMillis(100)));
-        under.pass(Duration.ofMillis(200).plus(under.slack()));
+        fixture.pass(Duration.ofMillis(200).plus(fixture.slack()));
         // The successor runs in the same process, so matching the process id alone must not be enough
         Ticket successor = ticket(A);
         granted(acquire(seat, successor, Duration.ofSeconds(60)));
@@ -178,22 +178,22 @@ public abstract class LeaseStoreContract {
     }
 
     @Test
-    void aLeaseThatRanOutCannotBeRenewedOnceAnotherHasIt() {
+    void expiredLeaseCannotBeRenewedAfterTakeover() {
         Resource seat = Resource.of("seat", "taken");
         Ticket late = ticket(A);
         granted(acquire(seat, late, Duration.ofMillis(100)));
-        under.pass(Duration.ofMillis(200).plus(under.slack()));
+        fixture.pass(Duration.ofMillis(200).plus(fixture.slack()));
         granted(acquire(seat, ticket(B), Duration.ofSeconds(60)));
         assertThat(renew(seat, late, LEASE)).isInstanceOf(RenewAnswer.NotHeld.class);
     }
 
     @Test
-    void releasingWhatIsNotHeldIsConfirmed() {
+    void releaseOfUnheldResourceSucceeds() {
         release(Resource.of("seat", "never"), ticket(A));
     }
 
     @Test
-    void namesAndKeysAreNeverConfused() {
+    void namesAndKeysNeverCollide() {
         granted(acquire(Resource.of("ab", "c"), ticket(A), LEASE));
         granted(acquire(Resource.of("a", "bc"), ticket(A), LEASE));
         granted(acquire(Resource.of("a:b", "c"), ticket(A), LEASE));
@@ -202,7 +202,7 @@ public abstract class LeaseStoreContract {
     }
 
     @Test
-    void hostileNamesAreNamesLikeOthers() {
+    void namesWithSpecialCharactersAreSupported() {
         for (String name : List.of(
                 "'; drop table coordination_lock; --",
                 "%_*?[]{}",
@@ -222,8 +222,8 @@ public abstract class LeaseStoreContract {
     }
 
     @Test
-    void whoWaitsIsWokenOnRelease() throws InterruptedException {
-        WakeUps wakeUps = under.wakeUps();
+    void waiterIsWokenOnRelease() throws InterruptedException {
+        WakeUps wakeUps = fixture.wakeUps();
         if (wakeUps == null) {
             return;
         }
@@ -240,7 +240,7 @@ public abstract class LeaseStoreContract {
     }
 
     @Test
-    void theEarlierTicketGoesFirst() {
+    void earlierTicketIsServedFirst() {
         Resource seat = Resource.of("seat", "order");
         Ticket holder = ticket(A);
         Ticket earlier = ticket(B);
@@ -254,7 +254,7 @@ public abstract class LeaseStoreContract {
     }
 
     @Test
-    void whoDoesNotComeWhenItIsItsTurnIsNotWaitedForLong() {
+    void absentWaiterLosesItsReservation() {
         Resource seat = Resource.of("seat", "absent");
         Ticket holder = ticket(A);
         granted(acquire(seat, holder, Duration.ofSeconds(60)));
@@ -262,12 +262,12 @@ public abstract class LeaseStoreContract {
         Ticket later = ticket(new ProcessId("c", 1));
         busy(acquire(seat, later, LEASE));
         release(seat, holder);
-        under.pass(Duration.ofSeconds(1).plus(under.slack()));
+        fixture.pass(Duration.ofSeconds(1).plus(fixture.slack()));
         granted(acquire(seat, later, LEASE));
     }
 
     @Test
-    void whoNoLongerWaitsIsNotWaitedFor() {
+    void withdrawnWaiterHasNoReservation() {
         Resource seat = Resource.of("seat", "withdrawn");
         Ticket holder = ticket(A);
         Ticket withdrawn = ticket(B);
@@ -279,7 +279,7 @@ public abstract class LeaseStoreContract {
     }
 
     @Test
-    void theHolderIsToldThatOthersMayWait() {
+    void renewalReportsPossibleWaiters() {
         Resource seat = Resource.of("seat", "others");
         Ticket holder = ticket(A);
         granted(acquire(seat, holder, LEASE));
@@ -291,25 +291,25 @@ public abstract class LeaseStoreContract {
     }
 
     @Test
-    void amongThreadsOfManyProcessesOneHolds() {
+    void exactlyOneConcurrentAcquireSucceeds() {
         Resource seat = Resource.of("seat", "contended");
         List<CompletableFuture<AcquireAnswer>> answers = new ArrayList<>();
-        List<CompletableFuture<Void>> asked = new ArrayList<>();
+        List<CompletableFuture<Void>> calls = new ArrayList<>();
         for (int i = 0; i < 16; i++) {
             LeaseRequest request = request(seat, ticket(new ProcessId("p" + i, 1)), Duration.ofSeconds(60));
             CompletableFuture<AcquireAnswer> answer = new CompletableFuture<>();
             answers.add(answer);
             CompletableFuture<Void> call = new CompletableFuture<>();
-            asked.add(call);
+            calls.add(call);
             new Thread(() -> {
-                        under.store().acquire(request, answer::complete);
+                        fixture.store().acquire(request, answer::complete);
                         call.complete(null);
                     })
                     .start();
         }
-        asked.forEach(CompletableFuture::join);
+        calls.forEach(CompletableFuture::join);
         // A store may delay a busy response while a request with an earlier ticket could still get the lock
-        under.pass(Duration.ofSeconds(1));
+        fixture.pass(Duration.ofSeconds(1));
         assertThat(answers)
                 .extracting(CompletableFuture::join)
                 .filteredOn(AcquireAnswer.Granted.class::isInstance)
@@ -328,21 +328,21 @@ public abstract class LeaseStoreContract {
                 ticket,
                 lease,
                 new Holder(ticket.owner(), "test"),
-                under.time().now());
+                fixture.time().now());
     }
 
     private AcquireAnswer acquire(Resource resource, Ticket ticket, Duration lease) {
         LeaseRequest request = request(resource, ticket, lease);
-        return reply(r -> under.store().acquire(request, r));
+        return reply(r -> fixture.store().acquire(request, r));
     }
 
     private RenewAnswer renew(Resource resource, Ticket ticket, Duration lease) {
         LeaseRequest request = request(resource, ticket, lease);
-        return reply(r -> under.store().renew(request, r));
+        return reply(r -> fixture.store().renew(request, r));
     }
 
     private void release(Resource resource, Ticket ticket) {
-        assertThat(this.<ReleaseAnswer>reply(r -> under.store().release(resource, ticket, r)))
+        assertThat(this.<ReleaseAnswer>reply(r -> fixture.store().release(resource, ticket, r)))
                 .isInstanceOf(ReleaseAnswer.Released.class);
     }
 

@@ -44,295 +44,295 @@ public abstract class LockManagerContract {
 
     private final List<EndedLease> ended = Collections.synchronizedList(new ArrayList<>());
 
-    private StoreUnderTest under;
+    private StoreUnderTest fixture;
     private FaultyStore faulty;
-    private DistributedLockManager here;
-    private DistributedLockManager there;
+    private DistributedLockManager local;
+    private DistributedLockManager remote;
 
     /** {@return an empty store} */
     protected abstract StoreUnderTest newStore();
 
     @BeforeEach
-    final void makeManagers() {
-        under = newStore();
-        faulty = new FaultyStore(under.store());
-        here = manager("here");
-        there = manager("there");
+    final void createManagers() {
+        fixture = newStore();
+        faulty = new FaultyStore(fixture.store());
+        local = manager("here");
+        remote = manager("there");
     }
 
     @AfterEach
     final void closeManagers() {
-        here.close();
-        there.close();
+        local.close();
+        remote.close();
     }
 
     @Test
-    void instancesExcludeEachOtherAndTokensRise() throws InterruptedException {
-        Lease first = here.acquire(SEAT, ONCE);
-        FencingToken own = first.token();
-        assertThat(there.tryAcquire(SEAT, ONCE)).isEmpty();
+    void instancesExcludeEachOtherWithIncreasingTokens() throws InterruptedException {
+        Lease first = local.acquire(SEAT, ONCE);
+        FencingToken firstToken = first.token();
+        assertThat(remote.tryAcquire(SEAT, ONCE)).isEmpty();
         first.close();
-        under.pass(under.slack());
-        Lease second = there.acquire(SEAT, ONCE);
+        fixture.pass(fixture.slack());
+        Lease second = remote.acquire(SEAT, ONCE);
         assertThat(second.token()).isGreaterThan(first.token());
-        assertThat(first.token()).as("a stale holder sees its own token").isEqualTo(own);
+        assertThat(first.token()).as("a stale holder sees its own token").isEqualTo(firstToken);
     }
 
     @Test
-    void aWaiterElsewhereIsServedWhenTheHolderReleases() throws InterruptedException {
-        Lease held = here.acquire(SEAT, OPTIONS);
-        CompletableFuture<Lease> waiting = there.acquireAsync(SEAT, OPTIONS);
+    void remoteWaiterIsServedOnRelease() throws InterruptedException {
+        Lease held = local.acquire(SEAT, OPTIONS);
+        CompletableFuture<Lease> waiting = remote.acquireAsync(SEAT, OPTIONS);
         assertThat(waiting).isNotDone();
         held.close();
-        assertThat(served(waiting).state()).isEqualTo(LeaseState.HELD);
+        assertThat(awaitLease(waiting).state()).isEqualTo(LeaseState.HELD);
     }
 
     @Test
-    void aWaiterIsServedWhenTheLeaseOfACrashedHolderHasRunOut() throws InterruptedException {
-        Lease crashed = here.acquire(SEAT, OPTIONS);
+    void waiterIsServedWhenCrashedHoldersLeaseExpires() throws InterruptedException {
+        Lease crashed = local.acquire(SEAT, OPTIONS);
         faulty.onRenew(Fault.SILENT);
         faulty.onRelease(Fault.SILENT);
-        CompletableFuture<Lease> waiting = there.acquireAsync(SEAT, OPTIONS);
-        under.pass(LEASE.plusMillis(500).plus(under.slack()));
+        CompletableFuture<Lease> waiting = remote.acquireAsync(SEAT, OPTIONS);
+        fixture.pass(LEASE.plusMillis(500).plus(fixture.slack()));
         faulty.onRelease(Fault.NONE);
-        assertThat(served(waiting).token()).isGreaterThan(crashed.token());
+        assertThat(awaitLease(waiting).token()).isGreaterThan(crashed.token());
     }
 
     @Test
-    void waitersOfOneInstanceAreHandedTheLeaseWithLargerTokensAndWithoutTheStore() throws InterruptedException {
-        Lease lease = here.acquire(SEAT, OPTIONS);
-        int asked = faulty.acquisitions();
+    void localHandOverIncreasesTokenWithoutStoreCall() throws InterruptedException {
+        Lease lease = local.acquire(SEAT, OPTIONS);
+        int acquisitionsBefore = faulty.acquisitions();
         for (int i = 0; i < 5; i++) {
-            CompletableFuture<Lease> next = here.acquireAsync(SEAT, OPTIONS);
+            CompletableFuture<Lease> next = local.acquireAsync(SEAT, OPTIONS);
             lease.close();
-            Lease handed = served(next);
-            assertThat(handed.token()).isGreaterThan(lease.token());
-            lease = handed;
+            Lease successor = awaitLease(next);
+            assertThat(successor.token()).isGreaterThan(lease.token());
+            lease = successor;
         }
-        assertThat(faulty.acquisitions()).isEqualTo(asked);
+        assertThat(faulty.acquisitions()).isEqualTo(acquisitionsBefore);
     }
 
     @Test
-    void aStreamOfLocalWaitersDoesNotKeepAnotherInstanceOut() throws InterruptedException {
-        Lease lease = here.acquire(SEAT, OPTIONS);
-        CompletableFuture<Lease> elsewhere = there.acquireAsync(SEAT, OPTIONS);
+    void localWaitersDoNotStarveAnotherInstance() throws InterruptedException {
+        Lease lease = local.acquire(SEAT, OPTIONS);
+        CompletableFuture<Lease> remoteRequest = remote.acquireAsync(SEAT, OPTIONS);
         // The holder learns about other waiters when it renews
-        under.pass(LEASE.dividedBy(2));
+        fixture.pass(LEASE.dividedBy(2));
         int handOvers = 0;
-        CompletableFuture<Lease> next = here.acquireAsync(SEAT, OPTIONS);
+        CompletableFuture<Lease> next = local.acquireAsync(SEAT, OPTIONS);
         while (handOvers < 2_000) {
-            CompletableFuture<Lease> after = here.acquireAsync(SEAT, OPTIONS);
+            CompletableFuture<Lease> following = local.acquireAsync(SEAT, OPTIONS);
             lease.close();
             if (!next.isDone()) {
                 // Each waiter releases immediately, so both are served in either order
-                Stream.of(next, after).forEach(waiting -> {
+                Stream.of(next, following).forEach(waiting -> {
                     Object unused = waiting.thenAccept(Lease::close);
                 });
                 break;
             }
             lease = next.join();
-            next = after;
+            next = following;
             handOvers++;
         }
         assertThat(handOvers).isLessThanOrEqualTo(16);
-        served(elsewhere).close();
+        awaitLease(remoteRequest).close();
     }
 
     @Test
-    void aBlockOfTokensIsNeverExceeded() throws InterruptedException {
-        Lease lease = here.acquire(SEAT, OPTIONS);
+    void tokenBlockIsNeverExceeded() throws InterruptedException {
+        Lease lease = local.acquire(SEAT, OPTIONS);
         long last = lease.token().value();
         for (int i = 0; i < 3_000; i++) {
-            CompletableFuture<Lease> next = here.acquireAsync(SEAT, OPTIONS);
+            CompletableFuture<Lease> next = local.acquireAsync(SEAT, OPTIONS);
             lease.close();
-            lease = served(next);
+            lease = awaitLease(next);
             assertThat(lease.token().value()).isGreaterThan(last);
             last = lease.token().value();
         }
         lease.close();
-        assertThat(there.acquire(SEAT, ONCE).token().value()).isGreaterThan(last);
+        assertThat(remote.acquire(SEAT, ONCE).token().value()).isGreaterThan(last);
     }
 
     @Test
-    void reenteringLeavesNothingBehind() throws InterruptedException {
-        here.run(SEAT, OPTIONS, outer -> {
+    void reentryLeavesNoLeaseBehind() throws InterruptedException {
+        local.run(SEAT, OPTIONS, outer -> {
             for (int i = 0; i < 3; i++) {
                 try {
-                    here.run(SEAT, OPTIONS, inner -> assertThat(inner.token()).isEqualTo(outer.token()));
+                    local.run(SEAT, OPTIONS, inner -> assertThat(inner.token()).isEqualTo(outer.token()));
                 } catch (InterruptedException e) {
                     throw new AssertionError(e);
                 }
             }
         });
         int renewals = faulty.renewals();
-        under.pass(LEASE.multipliedBy(3));
+        fixture.pass(LEASE.multipliedBy(3));
         assertThat(faulty.renewals()).isEqualTo(renewals);
-        assertThat(here.locks()).isEmpty();
+        assertThat(local.locks()).isEmpty();
     }
 
     @Test
-    void aHeldLeaseIsRenewedForAsLongAsItIsHeld() throws InterruptedException {
-        Lease lease = here.acquire(SEAT, OPTIONS);
-        under.pass(LEASE.multipliedBy(3));
+    void heldLeaseIsRenewedUntilReleased() throws InterruptedException {
+        Lease lease = local.acquire(SEAT, OPTIONS);
+        fixture.pass(LEASE.multipliedBy(3));
         assertThat(lease.state()).isEqualTo(LeaseState.HELD);
-        assertThat(there.tryAcquire(SEAT, ONCE)).isEmpty();
+        assertThat(remote.tryAcquire(SEAT, ONCE)).isEmpty();
         lease.close();
-        under.pass(under.slack());
-        assertThat(there.tryAcquire(SEAT, ONCE)).isPresent();
+        fixture.pass(fixture.slack());
+        assertThat(remote.tryAcquire(SEAT, ONCE)).isPresent();
     }
 
     @Test
-    void renewalSurvivesFailuresOfEveryKindWithinTheLease() throws InterruptedException {
+    void renewalSurvivesTransientFailures() throws InterruptedException {
         for (Fault fault : List.of(Fault.REQUEST_LOST, Fault.REPLY_LOST, Fault.THROWS, Fault.SILENT)) {
-            Lease lease = here.acquire(SEAT, OPTIONS);
+            Lease lease = local.acquire(SEAT, OPTIONS);
             faulty.onRenew(fault);
-            under.pass(LEASE.multipliedBy(2).dividedBy(3));
+            fixture.pass(LEASE.multipliedBy(2).dividedBy(3));
             assertThat(lease.state()).as("while %s", fault).isEqualTo(LeaseState.AT_RISK);
             faulty.onRenew(Fault.NONE);
-            under.pass(LEASE.multipliedBy(2));
+            fixture.pass(LEASE.multipliedBy(2));
             assertThat(lease.state()).as("after %s", fault).isEqualTo(LeaseState.HELD);
             lease.close();
         }
     }
 
     @Test
-    void aHolderThatCannotRenewLearnsThatItsLeaseIsLostBeforeAnotherHasIt() throws InterruptedException {
-        Lease lease = here.acquire(SEAT, OPTIONS);
-        CompletableFuture<LeaseLoss> news = new CompletableFuture<>();
-        lease.onLost(news::complete);
+    void holderSeesLossBeforeAnotherInstanceAcquires() throws InterruptedException {
+        Lease lease = local.acquire(SEAT, OPTIONS);
+        CompletableFuture<LeaseLoss> loss = new CompletableFuture<>();
+        lease.onLost(loss::complete);
         faulty.onRenew(Fault.REQUEST_LOST);
         faulty.onRelease(Fault.REQUEST_LOST);
-        CompletableFuture<Lease> waiting = there.acquireAsync(SEAT, OPTIONS);
+        CompletableFuture<Lease> waiting = remote.acquireAsync(SEAT, OPTIONS);
         boolean[] lostFirst = new boolean[1];
         CompletableFuture<Void> order = waiting.thenAccept(next -> lostFirst[0] = lease.state() == LeaseState.LOST);
-        under.pass(LEASE.plusMillis(500).plus(under.slack()));
+        fixture.pass(LEASE.plusMillis(500).plus(fixture.slack()));
         faulty.onRelease(Fault.NONE);
 
-        served(waiting);
+        awaitLease(waiting);
         order.join();
         assertThat(lostFirst[0]).isTrue();
-        assertThat(news.join().reason()).isEqualTo(LeaseLoss.Reason.EXPIRED);
+        assertThat(loss.join().reason()).isEqualTo(LeaseLoss.Reason.EXPIRED);
         assertThatExceptionOfType(LeaseLostException.class).isThrownBy(lease::ensureHeld);
     }
 
     @Test
-    void aStaleHandleCannotReleaseItsSuccessor() throws InterruptedException {
-        Lease stale = here.acquire(SEAT, OPTIONS.withRenew(false));
-        under.pass(LEASE.plusMillis(100).plus(under.slack()));
-        Lease successor = here.acquire(SEAT, OPTIONS);
+    void staleHandleCannotReleaseSuccessor() throws InterruptedException {
+        Lease stale = local.acquire(SEAT, OPTIONS.withRenew(false));
+        fixture.pass(LEASE.plusMillis(100).plus(fixture.slack()));
+        Lease successor = local.acquire(SEAT, OPTIONS);
         stale.close();
         assertThat(successor.state()).isEqualTo(LeaseState.HELD);
-        assertThat(there.tryAcquire(SEAT, ONCE)).isEmpty();
+        assertThat(remote.tryAcquire(SEAT, ONCE)).isEmpty();
         assertThat(stale.state()).isEqualTo(LeaseState.LOST);
     }
 
     @Test
-    void aFailedReleaseIsRepeatedAndLeavesNoZombie() throws InterruptedException {
-        Lease lease = here.acquire(SEAT, OPTIONS);
+    void failedReleaseIsRetried() throws InterruptedException {
+        Lease lease = local.acquire(SEAT, OPTIONS);
         faulty.onRelease(Fault.REQUEST_LOST);
         lease.close();
-        assertThat(there.tryAcquire(SEAT, ONCE)).isEmpty();
+        assertThat(remote.tryAcquire(SEAT, ONCE)).isEmpty();
         faulty.onRelease(Fault.NONE);
-        under.pass(LEASE.dividedBy(2));
-        assertThat(there.tryAcquire(SEAT, ONCE)).isPresent();
-        assertThat(here.locks()).isEmpty();
+        fixture.pass(LEASE.dividedBy(2));
+        assertThat(remote.tryAcquire(SEAT, ONCE)).isPresent();
+        assertThat(local.locks()).isEmpty();
     }
 
     @Test
-    void aReleaseThatNeverReachesTheStoreIsGivenUpWithTheLease() throws InterruptedException {
-        Lease lease = here.acquire(SEAT, OPTIONS);
+    void releaseRetriesStopWhenLeaseExpires() throws InterruptedException {
+        Lease lease = local.acquire(SEAT, OPTIONS);
         faulty.onRelease(Fault.SILENT);
         lease.close();
         int renewals = faulty.renewals();
-        under.pass(LEASE.plusMillis(500).plus(under.slack()));
+        fixture.pass(LEASE.plusMillis(500).plus(fixture.slack()));
         assertThat(faulty.renewals()).isEqualTo(renewals);
         int releases = faulty.releases();
-        under.pass(LEASE);
+        fixture.pass(LEASE);
         assertThat(faulty.releases()).isEqualTo(releases);
-        assertThat(there.tryAcquire(SEAT, ONCE)).isPresent();
-        assertThat(here.shutDown()).isCompleted();
+        assertThat(remote.tryAcquire(SEAT, ONCE)).isPresent();
+        assertThat(local.shutDown()).isCompleted();
     }
 
     @Test
-    void aBusinessExceptionSurvivesAFailingRelease() {
+    void businessExceptionSurvivesFailingRelease() {
         faulty.onRelease(Fault.THROWS);
         assertThatExceptionOfType(IllegalArgumentException.class)
-                .isThrownBy(() -> here.run(SEAT, OPTIONS, lease -> {
+                .isThrownBy(() -> local.run(SEAT, OPTIONS, lease -> {
                     throw new IllegalArgumentException("sold out");
                 }))
                 .withMessage("sold out");
     }
 
     @Test
-    void aDeadlineHoldsUnderAFailingStoreAndAttemptsBackOff() {
+    void failingStoreRespectsDeadlineAndBackoff() {
         for (Fault fault : List.of(Fault.REQUEST_LOST, Fault.THROWS, Fault.SILENT)) {
             faulty.onAcquire(fault);
             int before = faulty.acquisitions();
-            CompletableFuture<Lease> waiting = here.acquireAsync(SEAT, OPTIONS.withWaitAtMost(Duration.ofSeconds(2)));
-            under.pass(Duration.ofMillis(2_500).plus(under.slack()));
+            CompletableFuture<Lease> waiting = local.acquireAsync(SEAT, OPTIONS.withWaitAtMost(Duration.ofSeconds(2)));
+            fixture.pass(Duration.ofMillis(2_500).plus(fixture.slack()));
             assertThat(refusalOf(waiting).reason()).isEqualTo(LockNotAcquiredException.Reason.STORE_UNAVAILABLE);
             assertThat(faulty.acquisitions() - before).isBetween(1, 25);
         }
     }
 
     @Test
-    void aGrantWhoseReplyWasLostIsFoundAgain() {
+    void grantWithLostReplyIsRecovered() {
         faulty.onAcquire(Fault.REPLY_LOST);
-        CompletableFuture<Lease> waiting = here.acquireAsync(SEAT, OPTIONS);
+        CompletableFuture<Lease> waiting = local.acquireAsync(SEAT, OPTIONS);
         faulty.onAcquire(Fault.NONE);
-        under.pass(Duration.ofMillis(500).plus(under.slack()));
-        assertThat(served(waiting).state()).isEqualTo(LeaseState.HELD);
+        fixture.pass(Duration.ofMillis(500).plus(fixture.slack()));
+        assertThat(awaitLease(waiting).state()).isEqualTo(LeaseState.HELD);
     }
 
     @Test
-    void anInterruptEndsAWaitAsItselfAndLeavesNothingBehind() throws InterruptedException {
-        Lease held = here.acquire(SEAT, OPTIONS);
+    void interruptEndsWaitAndWithdrawsRequest() throws InterruptedException {
+        Lease held = local.acquire(SEAT, OPTIONS);
         CompletableFuture<Boolean> interrupted = new CompletableFuture<>();
-        Thread waits = new Thread(() -> {
+        Thread waiter = new Thread(() -> {
             try {
-                there.acquire(SEAT, OPTIONS).close();
+                remote.acquire(SEAT, OPTIONS).close();
                 interrupted.complete(false);
             } catch (InterruptedException e) {
                 interrupted.complete(!Thread.currentThread().isInterrupted());
             }
         });
-        waits.start();
-        while (there.locks().isEmpty()) {
+        waiter.start();
+        while (remote.locks().isEmpty()) {
             Thread.onSpinWait();
         }
 
-        waits.interrupt();
+        waiter.interrupt();
 
         assertThat(interrupted.join()).isTrue();
         held.close();
-        under.pass(under.slack());
-        assertThat(here.tryAcquire(SEAT, ONCE)).isPresent();
+        fixture.pass(fixture.slack());
+        assertThat(local.tryAcquire(SEAT, ONCE)).isPresent();
     }
 
     @Test
-    void aGrantThatNobodyWaitsForAnyMoreIsGivenBack() throws InterruptedException {
+    void grantForCancelledRequestIsReleased() throws InterruptedException {
         faulty.onAcquire(Fault.REPLY_LOST);
-        CompletableFuture<Lease> waiting = here.acquireAsync(SEAT, OPTIONS);
+        CompletableFuture<Lease> waiting = local.acquireAsync(SEAT, OPTIONS);
         waiting.cancel(true);
-        under.pass(under.slack());
-        assertThat(there.tryAcquire(SEAT, ONCE)).isPresent();
+        fixture.pass(fixture.slack());
+        assertThat(remote.tryAcquire(SEAT, ONCE)).isPresent();
     }
 
     @Test
-    void afterAManagerIsClosedItsLeasesRunOut() throws InterruptedException {
-        Lease lease = here.acquire(SEAT, OPTIONS);
-        here.close();
-        under.pass(LEASE.plusMillis(500).plus(under.slack()));
+    void leasesExpireAfterManagerIsClosed() throws InterruptedException {
+        Lease lease = local.acquire(SEAT, OPTIONS);
+        local.close();
+        fixture.pass(LEASE.plusMillis(500).plus(fixture.slack()));
         assertThat(lease.state()).isEqualTo(LeaseState.LOST);
-        assertThat(there.tryAcquire(SEAT, ONCE)).isPresent();
+        assertThat(remote.tryAcquire(SEAT, ONCE)).isPresent();
     }
 
     @Test
-    void aSuspendedMachineLosesItsLease() throws InterruptedException {
-        if (!(under.time() instanceof VirtualTime time)) {
+    void suspendedMachineLosesLease() throws InterruptedException {
+        if (!(fixture.time() instanceof VirtualTime time)) {
             return;
         }
-        Lease lease = here.acquire(SEAT, OPTIONS);
+        Lease lease = local.acquire(SEAT, OPTIONS);
         time.suspend(LEASE);
         assertThat(lease.state()).isEqualTo(LeaseState.LOST);
         time.stepWallClock(LEASE.negated());
@@ -340,11 +340,11 @@ public abstract class LockManagerContract {
     }
 
     @Test
-    void aSmallClockStepCostsAtMostItsSize() throws InterruptedException {
-        if (!(under.time() instanceof VirtualTime time)) {
+    void clockStepShortensLeaseByAtMostItsSize() throws InterruptedException {
+        if (!(fixture.time() instanceof VirtualTime time)) {
             return;
         }
-        Lease lease = here.acquire(SEAT, OPTIONS);
+        Lease lease = local.acquire(SEAT, OPTIONS);
         Duration before = lease.remaining();
         time.stepWallClock(Duration.ofMillis(200));
         assertThat(lease.remaining()).isEqualTo(before.minusMillis(200));
@@ -353,10 +353,10 @@ public abstract class LockManagerContract {
     }
 
     @Test
-    void whatEndedIsReportedOnceWithHowItEnded() throws InterruptedException {
-        here.acquire(SEAT, OPTIONS).close();
-        here.acquire(SEAT, OPTIONS.withRenew(false));
-        under.pass(LEASE.plusMillis(100).plus(under.slack()));
+    void endedLeaseIsReportedOnceWithItsOutcome() throws InterruptedException {
+        local.acquire(SEAT, OPTIONS).close();
+        local.acquire(SEAT, OPTIONS.withRenew(false));
+        fixture.pass(LEASE.plusMillis(100).plus(fixture.slack()));
         assertThat(ended).extracting(EndedLease::loss).containsExactly(null, LeaseLoss.Reason.EXPIRED);
     }
 
@@ -365,27 +365,27 @@ public abstract class LockManagerContract {
     private DistributedLockManager manager(String nodeId) {
         LockManagerBuilder builder = new LockManagerBuilder()
                 .nodeId(nodeId)
-                .timeSource(under.time())
-                .scheduler(under.scheduler())
+                .timeSource(fixture.time())
+                .scheduler(fixture.scheduler())
                 .executor(Runnable::run)
-                .store(nodeId.equals("here") ? faulty : under.store())
+                .store(nodeId.equals("here") ? faulty : fixture.store())
                 .observer(new LockObserver() {
                     @Override
                     public void ended(EndedLease lease) {
                         ended.add(lease);
                     }
                 });
-        WakeUps hints = under.wakeUps();
-        return (hints == null ? builder : builder.wakeUps(hints)).build();
+        WakeUps wakeUps = fixture.wakeUps();
+        return (wakeUps == null ? builder : builder.wakeUps(wakeUps)).build();
     }
 
     /** Waits a bounded time for a lease, advancing the time in small steps. */
     @SuppressWarnings("FutureReturnValueIgnored") // The future is joined at the end
-    private Lease served(CompletableFuture<Lease> waiting) {
+    private Lease awaitLease(CompletableFuture<Lease> waiting) {
         CountDownLatch done = new CountDownLatch(1);
         waiting.whenComplete((lease, failure) -> done.countDown());
         for (int i = 0; i < 100 && done.getCount() > 0; i++) {
-            under.pass(Duration.ofMillis(20));
+            fixture.pass(Duration.ofMillis(20));
         }
         try {
             assertThat(done.await(30, TimeUnit.SECONDS)).as("served").isTrue();

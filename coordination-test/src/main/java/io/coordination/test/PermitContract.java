@@ -29,14 +29,14 @@ import org.junit.jupiter.api.Timeout;
 public abstract class PermitContract {
 
     private static final Duration LEASE = Duration.ofSeconds(3);
-    private static final LockOptions THREE = LockOptions.defaults()
+    private static final LockOptions THREE_PERMITS = LockOptions.defaults()
             .withLease(LEASE)
             .withWaitAtMost(Duration.ofSeconds(60))
             .withPermits(3);
-    private static final LockOptions ONCE = THREE.withWaitAtMost(Duration.ZERO);
+    private static final LockOptions ONCE = THREE_PERMITS.withWaitAtMost(Duration.ZERO);
     private static final Resource EXPORTS = Resource.of("exports", "Müller & 'Söhne' \uD83D\uDE00");
 
-    private StoreUnderTest under;
+    private StoreUnderTest fixture;
     private FaultyStore faulty;
     private DistributedLockManager a;
     private DistributedLockManager b;
@@ -46,12 +46,12 @@ public abstract class PermitContract {
     protected abstract StoreUnderTest newStore();
 
     @BeforeEach
-    final void makeManagers() {
-        under = newStore();
-        faulty = new FaultyStore(under.store());
+    final void createManagers() {
+        fixture = newStore();
+        faulty = new FaultyStore(fixture.store());
         a = manager("a", faulty);
-        b = manager("b", under.store());
-        c = manager("c", under.store());
+        b = manager("b", fixture.store());
+        c = manager("c", fixture.store());
     }
 
     @AfterEach
@@ -60,8 +60,8 @@ public abstract class PermitContract {
     }
 
     @Test
-    void asManyCallersGetInAsThereArePermits() {
-        List<Lease> held = List.of(take(a, ONCE), take(b, ONCE), take(a, ONCE));
+    void admitsAsManyCallersAsThereArePermits() {
+        List<Lease> held = List.of(acquire(a, ONCE), acquire(b, ONCE), acquire(a, ONCE));
 
         assertThat(held).extracting(Lease::resource).doesNotHaveDuplicates();
         assertThat(refusal(c.acquireAsync(EXPORTS, ONCE)).reason()).isEqualTo(Reason.BUSY);
@@ -69,84 +69,84 @@ public abstract class PermitContract {
     }
 
     @Test
-    void aReleasedPermitIsTakenAgainWithALargerToken() {
-        Lease released = List.of(take(a, ONCE), take(a, ONCE), take(a, ONCE)).get(1);
-        settled(released.closeAsync());
+    void releasedPermitIsReacquiredWithLargerToken() {
+        Lease released = List.of(acquire(a, ONCE), acquire(a, ONCE), acquire(a, ONCE)).get(1);
+        await(released.closeAsync());
 
-        Lease next = take(b, ONCE);
+        Lease next = acquire(b, ONCE);
 
         assertThat(next.resource()).isEqualTo(released.resource());
         assertThat(next.token()).isGreaterThan(released.token());
     }
 
     @Test
-    void aCallerWithoutPermitsUsesUpOne() {
-        take(a, ONCE.withPermits(1));
-        take(b, ONCE);
-        take(b, ONCE);
+    void plainLockCallerConsumesOnePermit() {
+        acquire(a, ONCE.withPermits(1));
+        acquire(b, ONCE);
+        acquire(b, ONCE);
 
         assertThat(refusal(c.acquireAsync(EXPORTS, ONCE)).reason()).isEqualTo(Reason.BUSY);
     }
 
     @Test
-    void waitersAreServedInOrderWhicheverPermitIsReleased() {
-        List<Lease> held = List.of(take(a, THREE), take(a, THREE), take(a, THREE));
+    void waitersAreServedInOrderForAnyPermit() {
+        List<Lease> held = List.of(acquire(a, THREE_PERMITS), acquire(a, THREE_PERMITS), acquire(a, THREE_PERMITS));
         List<CompletableFuture<Lease>> waiting = new ArrayList<>();
         for (int i = 0; i < held.size(); i++) {
-            waiting.add(b.acquireAsync(EXPORTS, THREE));
+            waiting.add(b.acquireAsync(EXPORTS, THREE_PERMITS));
             pass(Duration.ofMillis(100));
         }
 
         for (int i = 0; i < held.size(); i++) {
             assertThat(waiting.subList(i, waiting.size())).noneMatch(CompletableFuture::isDone);
             held.get(i).close();
-            assertThat(settled(waiting.get(i)).resource()).isEqualTo(held.get(i).resource());
+            assertThat(await(waiting.get(i)).resource()).isEqualTo(held.get(i).resource());
             pass(Duration.ofMillis(100));
         }
     }
 
     @Test
-    void aDeadWaiterDoesNotKeepAReleasedPermit() {
-        List<Lease> held = List.of(take(b, THREE), take(b, THREE), take(b, THREE));
-        CompletableFuture<Lease> dead = a.acquireAsync(EXPORTS, THREE);
+    void deadWaiterDoesNotKeepReleasedPermit() {
+        List<Lease> held = List.of(acquire(b, THREE_PERMITS), acquire(b, THREE_PERMITS), acquire(b, THREE_PERMITS));
+        CompletableFuture<Lease> dead = a.acquireAsync(EXPORTS, THREE_PERMITS);
         pass(Duration.ofMillis(100));
         faulty.onRelease(Fault.SILENT);
         a.close();
         held.get(0).close();
 
-        CompletableFuture<Lease> waiting = c.acquireAsync(EXPORTS, THREE);
+        CompletableFuture<Lease> waiting = c.acquireAsync(EXPORTS, THREE_PERMITS);
         pass(LEASE.plus(LEASE));
 
-        Lease next = settled(waiting);
+        Lease next = await(waiting);
 
         assertThat(next.resource()).isEqualTo(held.get(0).resource());
         assertThat(dead).isCompletedExceptionally();
     }
 
     @Test
-    void thePermitOfACrashedHolderReturnsWhenItsLeaseHasExpired() {
-        Lease crashed = take(a, THREE);
-        List<Lease> living = List.of(take(b, THREE), take(b, THREE));
+    void crashedHoldersPermitIsFreedOnExpiry() {
+        Lease crashed = acquire(a, THREE_PERMITS);
+        List<Lease> alive = List.of(acquire(b, THREE_PERMITS), acquire(b, THREE_PERMITS));
         faulty.onRenew(Fault.SILENT);
         faulty.onRelease(Fault.SILENT);
-        CompletableFuture<Lease> waiting = c.acquireAsync(EXPORTS, THREE);
+        CompletableFuture<Lease> waiting = c.acquireAsync(EXPORTS, THREE_PERMITS);
         pass(LEASE.dividedBy(2));
         assertThat(waiting).isNotDone();
 
         pass(LEASE);
 
-        assertThat(settled(waiting).token()).isGreaterThan(crashed.token());
-        assertThat(living).extracting(Lease::state).doesNotContain(LeaseState.LOST);
+        assertThat(await(waiting).token()).isGreaterThan(crashed.token());
+        assertThat(alive).extracting(Lease::state).doesNotContain(LeaseState.LOST);
     }
 
     /** The waiter's ticket holds one permit while the same ticket is withdrawn from the other permits. */
     @Test
-    void aServedWaiterKeepsItsPermit() {
-        List<Lease> held = List.of(take(a, THREE), take(a, THREE), take(a, THREE));
-        CompletableFuture<Lease> waiting = b.acquireAsync(EXPORTS, THREE);
+    void servedWaiterKeepsItsPermit() {
+        List<Lease> held = List.of(acquire(a, THREE_PERMITS), acquire(a, THREE_PERMITS), acquire(a, THREE_PERMITS));
+        CompletableFuture<Lease> waiting = b.acquireAsync(EXPORTS, THREE_PERMITS);
         pass(Duration.ofMillis(100));
         held.get(0).close();
-        Lease served = settled(waiting);
+        Lease served = await(waiting);
 
         pass(LEASE);
 
@@ -157,32 +157,32 @@ public abstract class PermitContract {
     private DistributedLockManager manager(String nodeId, LeaseStore store) {
         LockManagerBuilder builder = new LockManagerBuilder()
                 .nodeId(nodeId)
-                .timeSource(under.time())
-                .scheduler(under.scheduler())
+                .timeSource(fixture.time())
+                .scheduler(fixture.scheduler())
                 .executor(Runnable::run)
                 .store(store);
-        WakeUps wakeUps = under.wakeUps();
+        WakeUps wakeUps = fixture.wakeUps();
         return (wakeUps == null ? builder : builder.wakeUps(wakeUps)).build();
     }
 
-    private Lease take(DistributedLockManager instance, LockOptions options) {
-        return settled(instance.acquireAsync(EXPORTS, options));
+    private Lease acquire(DistributedLockManager instance, LockOptions options) {
+        return await(instance.acquireAsync(EXPORTS, options));
     }
 
     private void pass(Duration duration) {
-        under.pass(duration.plus(under.slack()));
+        fixture.pass(duration.plus(fixture.slack()));
     }
 
-    private <T> T settled(CompletableFuture<T> pending) {
+    private <T> T await(CompletableFuture<T> pending) {
         for (int i = 0; i < 100 && !pending.isDone(); i++) {
-            under.pass(Duration.ofMillis(20));
+            fixture.pass(Duration.ofMillis(20));
         }
         assertThat(pending).succeedsWithin(Duration.ofSeconds(20));
         return pending.join();
     }
 
     private LockNotAcquiredException refusal(CompletableFuture<Lease> pending) {
-        Throwable failure = settled(pending.handle((lease, thrown) -> thrown));
+        Throwable failure = await(pending.handle((lease, thrown) -> thrown));
         assertThat(failure).isInstanceOf(LockNotAcquiredException.class);
         return (LockNotAcquiredException) failure;
     }

@@ -36,12 +36,12 @@ public abstract class SharedStateStoreContract {
     protected abstract SharedStateStore store();
 
     @BeforeEach
-    final void findStore() {
+    final void setUpStore() {
         store = store();
     }
 
     @Test
-    void whatIsWrittenIsRead() throws Exception {
+    void loadReturnsWrittenState() throws Exception {
         assertThat(store.load(MACHINE, key)).isNull();
         StoredState first = state("PAID", 1, Long.MAX_VALUE, "one", null);
 
@@ -52,7 +52,7 @@ public abstract class SharedStateStoreContract {
     }
 
     @Test
-    void whoeverExpectsSomethingElseDoesNotWrite() throws Exception {
+    void replaceWithWrongStampIsRejected() throws Exception {
         StoredState first = state("PAID", 1, 0, "one", null);
         assertThat(store.replace(MACHINE, key, "none", first)).isFalse();
         assertThat(store.replace(MACHINE, key, "", first)).isTrue();
@@ -66,7 +66,7 @@ public abstract class SharedStateStoreContract {
     }
 
     @Test
-    void aSmallerTokenIsRefusedAndNoneChangesNothingOfIt() throws Exception {
+    void smallerTokenIsRejectedAndZeroKeepsToken() throws Exception {
         long token = 1_840_633_541_406_155_776L;
         assertThat(store.replace(MACHINE, key, "", state("A", 1, token, "one", null)))
                 .isTrue();
@@ -83,7 +83,7 @@ public abstract class SharedStateStoreContract {
     }
 
     @Test
-    void whatIsPendingRunsOut() throws Exception {
+    void pendingTransitionExpires() throws Exception {
         Duration hour = Duration.ofHours(1);
         assertThat(store.replace(MACHINE, key, "", state("A", 0, 0, "one", new Pending("B", hour))))
                 .isTrue();
@@ -103,7 +103,7 @@ public abstract class SharedStateStoreContract {
     private record Write(long version, long began, long ended) {}
 
     @Test
-    void ofManyWhoWriteAtTheSameTimeEachVersionIsOnesAndNoneIsBeforeOneThatHadEnded() {
+    void concurrentWritesAreLinearizable() {
         ConcurrentLinkedQueue<Write> written = new ConcurrentLinkedQueue<>();
         List<CompletableFuture<Void>> writers = new ArrayList<>();
         for (int i = 0; i < 8; i++) {
@@ -126,15 +126,15 @@ public abstract class SharedStateStoreContract {
         assertThat(history)
                 .extracting(Write::version)
                 .isEqualTo(LongStream.rangeClosed(1, 200).boxed().toList());
-        long latestBeginning = Long.MIN_VALUE;
+        long latestStart = Long.MIN_VALUE;
         for (Write write : history) {
-            assertThat(write.ended()).as("%s", write).isGreaterThan(latestBeginning);
-            latestBeginning = Math.max(latestBeginning, write.began());
+            assertThat(write.ended()).as("%s", write).isGreaterThan(latestStart);
+            latestStart = Math.max(latestStart, write.began());
         }
     }
 
     @Test
-    void hostileTextsAreTexts() throws Exception {
+    void textWithSpecialCharactersIsSupported() throws Exception {
         for (String text : List.of(
                 "'; drop table x; --",
                 "%_*?[]{}",
@@ -150,9 +150,9 @@ public abstract class SharedStateStoreContract {
 
     private void write(int times, ConcurrentLinkedQueue<Write> written) throws Exception {
         for (int done = 0; done < times; ) {
-            StoredState now = store.load(MACHINE, key);
-            long version = now == null ? 1 : now.version() + 1;
-            String expected = now == null ? "" : now.stamp();
+            StoredState current = store.load(MACHINE, key);
+            long version = current == null ? 1 : current.version() + 1;
+            String expected = current == null ? "" : current.stamp();
             long began = System.nanoTime();
             if (store.replace(
                     MACHINE,

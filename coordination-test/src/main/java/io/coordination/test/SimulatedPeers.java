@@ -38,8 +38,8 @@ public final class SimulatedPeers implements StoreUnderTest, LeaseStore, WakeUps
     private final PeerGroup group;
 
     /** Starts voters that grant leases of at most the given duration. */
-    public SimulatedPeers(Duration longestGrant) {
-        group = new PeerGroup(VOTERS, longestGrant, Duration.ofSeconds(1), true);
+    public SimulatedPeers(Duration maxGrant) {
+        group = new PeerGroup(VOTERS, maxGrant, Duration.ofSeconds(1), true);
         // Only the clients' machine is suspended; the voters run on other machines
         for (String voter : VOTERS) {
             members.put(voter, member(new ProcessId(voter, 1), () -> {
@@ -48,7 +48,7 @@ public final class SimulatedPeers implements StoreUnderTest, LeaseStore, WakeUps
             }));
         }
         members.values().forEach(PeerLeaseStore::start);
-        time.advance(longestGrant.multipliedBy(2));
+        time.advance(maxGrant.multipliedBy(2));
     }
 
     /**
@@ -137,9 +137,9 @@ public final class SimulatedPeers implements StoreUnderTest, LeaseStore, WakeUps
     }
 
     private void deliver(Envelope envelope) {
-        PeerLeaseStore to = members.get(envelope.to());
-        if (to != null) {
-            to.receive(envelope);
+        PeerLeaseStore recipient = members.get(envelope.to());
+        if (recipient != null) {
+            recipient.receive(envelope);
         }
     }
 }

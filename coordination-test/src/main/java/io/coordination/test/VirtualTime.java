@@ -17,7 +17,7 @@ public final class VirtualTime implements TimeSource, Scheduler {
             new PriorityQueue<>(Comparator.comparingLong(Task::at).thenComparingLong(Task::number));
     private long nanos = 1_000_000;
     private long wallMicros = 1_700_000_000_000_000L;
-    private long numbers;
+    private long sequence;
 
     @Override
     public Moment now() {
@@ -29,7 +29,7 @@ public final class VirtualTime implements TimeSource, Scheduler {
     @Override
     public Scheduled at(long when, Runnable action) {
         synchronized (tasks) {
-            Task task = new Task(when, numbers++, action);
+            Task task = new Task(when, sequence++, action);
             tasks.add(task);
             return () -> {
                 synchronized (tasks) {
@@ -52,11 +52,11 @@ public final class VirtualTime implements TimeSource, Scheduler {
             synchronized (tasks) {
                 due = tasks.peek();
                 if (due == null || due.at > end) {
-                    passUntil(Math.max(nanos, end));
+                    advanceTo(Math.max(nanos, end));
                     return;
                 }
                 tasks.remove(due);
-                passUntil(Math.max(nanos, due.at));
+                advanceTo(Math.max(nanos, due.at));
             }
             due.action.run();
         }
@@ -92,7 +92,7 @@ public final class VirtualTime implements TimeSource, Scheduler {
         }
     }
 
-    private void passUntil(long end) {
+    private void advanceTo(long end) {
         wallMicros += (end - nanos) / 1_000;
         nanos = end;
     }

@@ -74,16 +74,16 @@ public record Mutant(List<Edit> edits) {
     public void install() {
         Map<Class<?>, String> sources = new HashMap<>();
         for (Edit edit : edits) {
-            sources.put(edit.type, edited(sources.computeIfAbsent(edit.type, Mutant::source), edit));
+            sources.put(edit.type, applyEdit(sources.computeIfAbsent(edit.type, Mutant::source), edit));
         }
         sources.forEach((type, source) -> redefine(type, compile(type, source)));
     }
 
     public void uninstall() {
-        edits.stream().map(Edit::type).distinct().forEach(type -> redefine(type, shipped(type)));
+        edits.stream().map(Edit::type).distinct().forEach(type -> redefine(type, originalBytecode(type)));
     }
 
-    private static byte[] shipped(Class<?> type) {
+    private static byte[] originalBytecode(Class<?> type) {
         try (InputStream in = type.getResourceAsStream(type.getSimpleName() + ".class")) {
             return in.readAllBytes();
         } catch (IOException e) {
@@ -101,16 +101,16 @@ public record Mutant(List<Edit> edits) {
         }
     }
 
-    private static String edited(String source, Edit edit) {
+    private static String applyEdit(String source, Edit edit) {
         Pattern code = Pattern.compile(edit.code
                 .replace(" ", "")
                 .chars()
                 .mapToObj(Character::toString)
                 .map(Pattern::quote)
                 .collect(Collectors.joining("\\s*")));
-        long places = code.matcher(source).results().count();
-        if (places != 1) {
-            throw new IllegalStateException(edit.type.getName() + " contains \"" + edit.code + "\" in " + places + " places. The code to replace must occur exactly once.");
+        long matches = code.matcher(source).results().count();
+        if (matches != 1) {
+            throw new IllegalStateException(edit.type.getName() + " contains \"" + edit.code + "\" in " + matches + " places. The code to replace must occur exactly once.");
         }
         return code.matcher(source).replaceFirst(edit.replacement);
     }

@@ -17,7 +17,7 @@ import java.util.stream.LongStream;
 public record Mutation(String rule, String expected, Mutant mutant) {
 
     /** Runs walks from seed 0 until one throws, and checks the first line of its message. */
-    public void assertNoticedWithin(int seeds, LongConsumer walk) {
+    public void assertDetectedWithin(int seeds, LongConsumer walk) {
         Optional<Throwable> found = mutant.run(() -> LongStream.range(0, seeds)
                 .mapToObj(seed -> catchThrowable(() -> walk.accept(seed)))
                 .filter(Objects::nonNull)

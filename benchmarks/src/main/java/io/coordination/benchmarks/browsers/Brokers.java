@@ -31,7 +31,7 @@ final class Brokers implements AutoCloseable {
         }
     }
 
-    final List<ConfigurableApplicationContext> all = new ArrayList<>();
+    final List<ConfigurableApplicationContext> contexts = new ArrayList<>();
 
     Brokers(int count) throws IOException {
         Map<String, Object> settings = new HashMap<>();
@@ -41,7 +41,7 @@ final class Brokers implements AutoCloseable {
                     Loopback.address(Loopback.freePort()).toString());
         }
         for (int i = 0; i < count; i++) {
-            all.add(new SpringApplicationBuilder(Application.class)
+            contexts.add(new SpringApplicationBuilder(Application.class)
                     .properties(settings)
                     .properties(
                             "server.port=0",
@@ -58,17 +58,17 @@ final class Brokers implements AutoCloseable {
     }
 
     int port(int browser) {
-        return all.get(browser % all.size()).getEnvironment().getRequiredProperty("local.server.port", Integer.class);
+        return contexts.get(browser % contexts.size()).getEnvironment().getRequiredProperty("local.server.port", Integer.class);
     }
 
     void send(int instance, int destination) {
-        all.get(instance % all.size())
+        contexts.get(instance % contexts.size())
                 .getBean(SimpMessagingTemplate.class)
                 .convertAndSend("/topic/" + destination, "x".repeat(80) + "@" + System.nanoTime());
     }
 
     @Override
     public void close() {
-        all.forEach(ConfigurableApplicationContext::close);
+        contexts.forEach(ConfigurableApplicationContext::close);
     }
 }

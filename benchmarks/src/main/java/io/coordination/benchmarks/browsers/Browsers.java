@@ -18,11 +18,11 @@ import org.jspecify.annotations.Nullable;
 final class Browsers implements AutoCloseable {
     final LongAdder frames = new LongAdder();
     volatile Latencies latencies = new Latencies();
-    private final ExecutorService thread = Executors.newSingleThreadExecutor();
+    private final ExecutorService executor = Executors.newSingleThreadExecutor();
     private final List<WebSocket> sockets = new ArrayList<>();
 
     Browsers(Brokers brokers, int count, int destinations) {
-        HttpClient client = HttpClient.newBuilder().executor(thread).build();
+        HttpClient client = HttpClient.newBuilder().executor(executor).build();
         for (int i = 0; i < count; i++) {
             WebSocket socket = client.newWebSocketBuilder()
                     .buildAsync(
@@ -36,7 +36,7 @@ final class Browsers implements AutoCloseable {
     @Override
     public void close() {
         sockets.forEach(WebSocket::abort);
-        thread.shutdown();
+        executor.shutdown();
     }
 
     private final class Reader implements WebSocket.Listener {

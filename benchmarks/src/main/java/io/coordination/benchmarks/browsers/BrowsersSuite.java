@@ -1,6 +1,6 @@
 package io.coordination.benchmarks.browsers;
 
-import io.coordination.benchmarks.loopback.Patience;
+import io.coordination.benchmarks.loopback.Await;
 import io.coordination.benchmarks.report.Goals;
 import io.coordination.benchmarks.report.Heap;
 import io.coordination.benchmarks.report.Latencies;
@@ -18,7 +18,7 @@ import org.springframework.messaging.support.MessageBuilder;
 /** Compares browsers connected to one instance with the same browsers spread over several instances. */
 public final class BrowsersSuite {
     private static final int BROWSERS = 3_000;
-    private static final int MANY = 10_000;
+    private static final int HEAP_SESSIONS = 10_000;
     private static final int FRAMES = 60_000;
     private static final int WINDOW = 6_000;
     private static final int SINGLE_MESSAGES = 30;
@@ -39,20 +39,20 @@ public final class BrowsersSuite {
         Goals goals = new Goals();
         List<List<String>> rows = new ArrayList<>();
         for (int destinations : List.of(1, 30, BROWSERS)) {
-            Result one = measure(1, destinations);
-            Result three = measure(3, destinations);
+            Result oneInstance = measure(1, destinations);
+            Result threeInstances = measure(3, destinations);
             rows.addAll(List.of(
-                    row(1, destinations, one),
-                    row(3, destinations, three),
+                    row(1, destinations, oneInstance),
+                    row(3, destinations, threeInstances),
                     row(6, destinations, measure(6, destinations))));
             goals.atLeast(
                     "frame rate of three instances relative to one, destinations: " + destinations,
                     0.5,
-                    Spread.of(List.of(three.perSecond.median() / one.perSecond.median())));
+                    Spread.of(List.of(threeInstances.perSecond.median() / oneInstance.perSecond.median())));
             goals.atMost(
                     "added median latency in ms, destinations: " + destinations,
                     5,
-                    Spread.of(List.of(three.millis.median() - one.millis.median())));
+                    Spread.of(List.of(threeInstances.millis.median() - oneInstance.millis.median())));
         }
         page.table(
                 "Instances and destinations",
@@ -61,13 +61,13 @@ public final class BrowsersSuite {
         page.table(
                 "Heap per session for 10,000 sessions, each with its own destination, excluding sockets",
                 List.of("", "bytes", "after disconnecting"),
-                List.of(weigh(1), weigh(3)));
+                List.of(measureHeap(1), measureHeap(3)));
         goals.addTo(page);
         return page;
     }
 
     private static List<String> row(int instances, int destinations, Result result) {
-        return List.of("" + instances, "" + destinations, result.perSecond.inWords(), result.millis.inWords());
+        return List.of("" + instances, "" + destinations, result.perSecond.format(), result.millis.format());
     }
 
     private Result measure(int instances, int destinations) throws Exception {
@@ -94,20 +94,20 @@ public final class BrowsersSuite {
         long before = browsers.frames.sum();
         for (int i = 1; i <= messages; i++) {
             brokers.send(i, random.nextInt(destinations));
-            long least = before + (long) i * (BROWSERS / destinations) - (i == messages ? 0 : window);
-            Patience.until(() -> browsers.frames.sum() >= least, "the frames have arrived");
+            long minFrames = before + (long) i * (BROWSERS / destinations) - (i == messages ? 0 : window);
+            Await.until(() -> browsers.frames.sum() >= minFrames, "the frames have arrived");
         }
     }
 
-    private static List<String> weigh(int instances) throws Exception {
+    private static List<String> measureHeap(int instances) throws Exception {
         try (Brokers brokers = new Brokers(instances)) {
             TimeUnit.SECONDS.sleep(3);
-            MessageChannel inbound = brokers.all.get(0).getBean("clientInboundChannel", MessageChannel.class);
+            MessageChannel inbound = brokers.contexts.get(0).getBean("clientInboundChannel", MessageChannel.class);
             long before = Heap.used();
             List<String> row = new ArrayList<>(
                     List.of(instances == 1 ? "one instance" : "one of three instances, including the replicas on the others"));
             for (SimpMessageType type : List.of(SimpMessageType.SUBSCRIBE, SimpMessageType.DISCONNECT)) {
-                for (int i = 0; i < MANY; i++) {
+                for (int i = 0; i < HEAP_SESSIONS; i++) {
                     SimpMessageHeaderAccessor headers = SimpMessageHeaderAccessor.create(type);
                     headers.setSessionId("session-" + i);
                     headers.setSubscriptionId("0");
@@ -115,7 +115,7 @@ public final class BrowsersSuite {
                     inbound.send(MessageBuilder.createMessage(new byte[0], headers.getMessageHeaders()));
                 }
                 TimeUnit.SECONDS.sleep(2);
-                row.add(Spread.number((double) Heap.grownSince(before, brokers) / MANY));
+                row.add(Spread.number((double) Heap.grownSince(before, brokers) / HEAP_SESSIONS));
             }
             return row;
         }

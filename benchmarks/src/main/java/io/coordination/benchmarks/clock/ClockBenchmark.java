@@ -38,7 +38,7 @@ public class ClockBenchmark {
     private org.apache.pekko.cluster.VectorClock pekkoOther = pekkoEarlier;
 
     @Setup
-    public void count() {
+    public void createClocks() {
         List<String> names = new ArrayList<>();
         earlierCounts = new long[members];
         for (int i = 0; i < members; i++) {
@@ -51,10 +51,10 @@ public class ClockBenchmark {
             laterCounts[i] += i % 2;
             otherCounts[i] += (i + 1) % 2;
         }
-        VectorClock nothing = VectorClock.among(names);
-        earlier = clock(nothing, names, earlierCounts);
-        later = clock(nothing, names, laterCounts);
-        other = clock(nothing, names, otherCounts);
+        VectorClock emptyClock = VectorClock.among(names);
+        earlier = clock(emptyClock, names, earlierCounts);
+        later = clock(emptyClock, names, laterCounts);
+        other = clock(emptyClock, names, otherCounts);
         pekkoEarlier = pekko(names, earlierCounts);
         pekkoLater = pekko(names, laterCounts);
         pekkoOther = pekko(names, otherCounts);
@@ -62,15 +62,15 @@ public class ClockBenchmark {
 
     @Benchmark
     public int compareArrays() {
-        long[] one = earlierCounts;
-        long[] two = laterCounts;
+        long[] left = earlierCounts;
+        long[] right = laterCounts;
         boolean less = false;
-        boolean more = false;
-        for (int i = 0; i < one.length; i++) {
-            less |= one[i] < two[i];
-            more |= one[i] > two[i];
+        boolean greater = false;
+        for (int i = 0; i < left.length; i++) {
+            less |= left[i] < right[i];
+            greater |= left[i] > right[i];
         }
-        return (less ? 1 : 0) + (more ? 2 : 0);
+        return (less ? 1 : 0) + (greater ? 2 : 0);
     }
 
     @Benchmark
@@ -85,11 +85,11 @@ public class ClockBenchmark {
 
     @Benchmark
     public long[] mergeArrays() {
-        long[] one = laterCounts;
-        long[] two = otherCounts;
-        long[] merged = new long[one.length];
+        long[] left = laterCounts;
+        long[] right = otherCounts;
+        long[] merged = new long[left.length];
         for (int i = 0; i < merged.length; i++) {
-            merged[i] = Math.max(one[i], two[i]);
+            merged[i] = Math.max(left[i], right[i]);
         }
         return merged;
     }
@@ -104,8 +104,8 @@ public class ClockBenchmark {
         return pekkoLater.merge(pekkoOther);
     }
 
-    private static VectorClock clock(VectorClock nothing, List<String> names, long[] counts) {
-        VectorClock clock = nothing;
+    private static VectorClock clock(VectorClock emptyClock, List<String> names, long[] counts) {
+        VectorClock clock = emptyClock;
         for (int i = 0; i < counts.length; i++) {
             clock = clock.with(names.get(i), counts[i]);
         }

@@ -1,6 +1,6 @@
 package io.coordination.benchmarks.clock;
 
-import io.coordination.benchmarks.report.Compared;
+import io.coordination.benchmarks.report.ComparisonResult;
 import io.coordination.benchmarks.report.Comparison;
 import io.coordination.benchmarks.report.Goals;
 import io.coordination.benchmarks.report.Machine;
@@ -43,7 +43,7 @@ public final class ClocksSuite {
         Subject clock = subject(method, "", "**`VectorClock`**");
         Subject pekko = subject(method, "Pekko", "Pekko's `VectorClock`");
         String label = "`" + method + "` on clocks of " + members + " members";
-        Compared compared = comparison.addTo(
+        ComparisonResult compared = comparison.addTo(
                 page,
                 List.of(array, clock, pekko),
                 new Setting(label, 1, Map.of("members", Integer.toString(members))));
@@ -53,7 +53,7 @@ public final class ClocksSuite {
                 compared.throughput(clock));
     }
 
-    private static Subject subject(String method, String of, String label) {
-        return new Subject(ClockBenchmark.class, method + of, label, method + "Arrays");
+    private static Subject subject(String method, String suffix, String label) {
+        return new Subject(ClockBenchmark.class, method + suffix, label, method + "Arrays");
     }
 }

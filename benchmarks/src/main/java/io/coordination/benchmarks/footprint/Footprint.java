@@ -111,36 +111,36 @@ public final class Footprint {
             for (int i = 0; i < HELD; i++) {
                 leases.add(manager.acquire(name(i), LockOptions.defaults()));
             }
-            long grown = Heap.grownSince(before, manager);
+            long growth = Heap.grownSince(before, manager);
             leases.forEach(Lease::close);
-            return grown;
+            return growth;
         }
     }
 
     private static long waitingInManager() throws InterruptedException {
-        Resource wanted = name(HELD);
-        LockOptions patient = LockOptions.defaults().withWaitAtMost(Duration.ofHours(1));
+        Resource resource = name(HELD);
+        LockOptions longWait = LockOptions.defaults().withWaitAtMost(Duration.ofHours(1));
         try (DistributedLockManager manager =
                 new LockManagerBuilder().maximumWaiting(2 * HELD).build()) {
-            Lease held = manager.acquire(wanted, patient);
+            Lease held = manager.acquire(resource, longWait);
             List<Future<Lease>> waiters = new ArrayList<>(HELD);
-            waiters.add(manager.acquireAsync(wanted, patient));
+            waiters.add(manager.acquireAsync(resource, longWait));
             long before = Heap.used();
             for (int i = 0; i < HELD; i++) {
-                waiters.add(manager.acquireAsync(wanted, patient));
+                waiters.add(manager.acquireAsync(resource, longWait));
             }
-            long grown = Heap.grownSince(before, waiters);
+            long growth = Heap.grownSince(before, waiters);
             waiters.forEach(waiter -> waiter.cancel(false));
             held.close();
-            return grown;
+            return growth;
         }
     }
 
     private static long machines(int transitions) throws InterruptedException {
         StateDefinition<Door, Door> door = StateDefinition.<Door, Door>named("door")
                 .initial(Door.CLOSED)
-                .transition(Door.CLOSED, Door.OPENED, way -> way.on(Door.OPENED))
-                .transition(Door.OPENED, Door.CLOSED, way -> way.on(Door.CLOSED))
+                .transition(Door.CLOSED, Door.OPENED, transition -> transition.on(Door.OPENED))
+                .transition(Door.OPENED, Door.CLOSED, transition -> transition.on(Door.CLOSED))
                 .build();
         StateManagers managers = StateManagers.create();
         List<AtomicStateManager<Door, Door>> all = new ArrayList<>(MACHINES);

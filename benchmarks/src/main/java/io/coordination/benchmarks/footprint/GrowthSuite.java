@@ -1,7 +1,7 @@
 package io.coordination.benchmarks.footprint;
 
 import io.coordination.annotation.WithLock;
-import io.coordination.benchmarks.loopback.Quiet;
+import io.coordination.benchmarks.loopback.LogSilencer;
 import io.coordination.benchmarks.messages.WaitingMessages;
 import io.coordination.benchmarks.report.Cost;
 import io.coordination.benchmarks.report.Page;
@@ -45,7 +45,7 @@ public final class GrowthSuite {
     }
 
     public Page run() throws Exception {
-        Quiet.please();
+        LogSilencer.silence();
         page.paragraph(
                 "Each figure is per item, so equal figures mean linear growth." + " All items are created, their heap usage is measured, and then they are released." + " Locks are local to this JVM unless a store is named.");
         curve("Held names", 1_000, GrowthSuite::names);
@@ -73,18 +73,18 @@ public final class GrowthSuite {
         return page;
     }
 
-    private void curve(String title, int usual, Measurement measurement) throws Exception {
-        Cost unused = measurement.at(100 * usual);
+    private void curve(String title, int baseSize, Measurement measurement) throws Exception {
+        Cost unused = measurement.at(100 * baseSize);
         List<List<String>> rows = new ArrayList<>();
-        for (int size = usual; size <= 100 * usual; size *= 10) {
+        for (int size = baseSize; size <= 100 * baseSize; size *= 10) {
             List<Cost> costs = new ArrayList<>();
             for (int round = 0; round < rounds; round++) {
                 costs.add(measurement.at(size));
             }
             rows.add(List.of(
                     "" + size,
-                    Spread.of(costs.stream().map(Cost::micros).toList()).inWords(),
-                    Spread.of(costs.stream().map(Cost::bytes).toList()).inWords()));
+                    Spread.of(costs.stream().map(Cost::micros).toList()).format(),
+                    Spread.of(costs.stream().map(Cost::bytes).toList()).format()));
         }
         System.out.println(title + " " + rows);
         page.table(title, List.of("size", "µs", "bytes"), rows);
@@ -127,11 +127,11 @@ public final class GrowthSuite {
 
     private static Cost transaction(ApplicationContext app, int size) throws Exception {
         PlatformTransactionManager transactions = app.getBean(PlatformTransactionManager.class);
-        var open = transactions.getTransaction(null);
+        var status = transactions.getTransaction(null);
         return Cost.of(
                 size,
                 () -> IntStream.range(0, size).forEach(app.getBean(Seats.class)::sell),
-                () -> transactions.commit(open));
+                () -> transactions.commit(status));
     }
 
     private static Cost operations(int size) throws Exception {

@@ -50,7 +50,7 @@ class Application {
     }
 
     /** Lets Spring initialize each job bean as it would at startup. */
-    void addOwnJobs(List<String> names, String cron, Runs runs) {
+    void addStarterJobs(List<String> names, String cron, Runs runs) {
         AutowireCapableBeanFactory beans = context.getAutowireCapableBeanFactory();
         properties.put(Job.CRON_PROPERTY, cron);
         for (String name : names) {
@@ -85,10 +85,10 @@ class Application {
     void removeJobs() {
         removals.forEach(Runnable::run);
         removals.clear();
-        List<String> left = context.getBean(ScheduledJobs.class).names();
-        if (left.size() > 1) {
+        List<String> remaining = context.getBean(ScheduledJobs.class).names();
+        if (remaining.size() > 1) {
             throw new IllegalStateException(
-                    "Only the yearly job must remain, but there are " + left.size() + " jobs.");
+                    "Only the yearly job must remain, but there are " + remaining.size() + " jobs.");
         }
     }
 

@@ -22,14 +22,14 @@ final class CallCounter implements Tap {
     private final Store store;
     private final LongAdder roundTrips = new LongAdder();
     private final LongAdder statements = new LongAdder();
-    private final LongAdder ofJobRows = new LongAdder();
+    private final LongAdder jobRowStatements = new LongAdder();
 
     CallCounter(Store store) {
         this.store = store;
     }
 
     Calls total() {
-        return new Calls(roundTrips.sum(), statements.sum(), ofJobRows.sum());
+        return new Calls(roundTrips.sum(), statements.sum(), jobRowStatements.sum());
     }
 
     @Override
@@ -70,20 +70,20 @@ final class CallCounter implements Tap {
 
     private void countSql(String sql) {
         statements.increment();
-        ofJobRows.add(sql.contains(JobTable.DEFAULT_NAME) ? 1 : 0);
+        jobRowStatements.add(sql.contains(JobTable.DEFAULT_NAME) ? 1 : 0);
     }
 
     /** A command is an array of length-prefixed strings. */
     private void readRedis(InputStream in) throws IOException {
         for (int arguments = readLength(in); arguments >= 0; arguments = readLength(in)) {
-            boolean isOfJobRows = false;
+            boolean touchesJobRows = false;
             for (int i = 0; i < arguments; i++) {
-                isOfJobRows |= new String(in.readNBytes(readLength(in) + 2), StandardCharsets.ISO_8859_1)
+                touchesJobRows |= new String(in.readNBytes(readLength(in) + 2), StandardCharsets.ISO_8859_1)
                         .endsWith(":jobs\r\n");
             }
             roundTrips.increment();
             statements.increment();
-            ofJobRows.add(isOfJobRows ? 1 : 0);
+            jobRowStatements.add(touchesJobRows ? 1 : 0);
         }
     }
 

@@ -5,12 +5,12 @@ package io.coordination.benchmarks.jobs;
  *
  * @param roundTrips requests for which a client waits for the response
  * @param statements SQL statements, including {@code begin} and {@code commit}, or Redis commands and scripts
- * @param ofJobRows the statements that read or write job rows
+ * @param jobRowStatements the statements that read or write job rows
  */
-record Calls(long roundTrips, long statements, long ofJobRows) {
+record Calls(long roundTrips, long statements, long jobRowStatements) {
 
     Calls since(Calls earlier) {
         return new Calls(
-                roundTrips - earlier.roundTrips, statements - earlier.statements, ofJobRows - earlier.ofJobRows);
+                roundTrips - earlier.roundTrips, statements - earlier.statements, jobRowStatements - earlier.jobRowStatements);
     }
 }

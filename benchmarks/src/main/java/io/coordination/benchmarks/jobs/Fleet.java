@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 final class Fleet implements AutoCloseable {
 
     /** How long before a tick the counting for that tick starts. */
-    private static final Duration LEAD = Duration.ofMillis(200);
+    private static final Duration LEAD_TIME = Duration.ofMillis(200);
 
     /**
      * The measurements for one tick.
@@ -46,7 +46,7 @@ final class Fleet implements AutoCloseable {
         applications.forEach(Application::removeJobs);
         for (Application application : applications) {
             switch (contender) {
-                case STARTER -> application.addOwnJobs(names(jobs), cron, runs);
+                case STARTER -> application.addStarterJobs(names(jobs), cron, runs);
                 case SHEDLOCK -> application.addShedLockJobs(names(jobs), cron, hold, runs);
             }
         }
@@ -55,7 +55,7 @@ final class Fleet implements AutoCloseable {
     /** Replaces all jobs with starter jobs that are not due. */
     void scheduleYearly(int jobs) {
         applications.forEach(Application::removeJobs);
-        applications.forEach(application -> application.addOwnJobs(names(jobs), Job.YEARLY, runs));
+        applications.forEach(application -> application.addStarterJobs(names(jobs), Job.YEARLY, runs));
     }
 
     private static List<String> names(int jobs) {
@@ -70,12 +70,12 @@ final class Fleet implements AutoCloseable {
     List<Result> measure(int ticks, Duration period) throws InterruptedException {
         long length = period.toMillis();
         long tick = (System.currentTimeMillis() / length + 1) * length;
-        sleepUntil(tick - LEAD.toMillis());
+        sleepUntil(tick - LEAD_TIME.toMillis());
         Runs.Tick unused = runs.take();
         List<Result> results = new ArrayList<>();
         for (; results.size() < ticks; tick += length) {
             Calls before = counter.total();
-            sleepUntil(tick + length - LEAD.toMillis());
+            sleepUntil(tick + length - LEAD_TIME.toMillis());
             Runs.Tick done = runs.take();
             results.add(new Result(
                     done.runs(),

@@ -1,7 +1,7 @@
 package io.coordination.benchmarks.jobs;
 
 import io.coordination.benchmarks.jobs.Fleet.Result;
-import io.coordination.benchmarks.loopback.Quiet;
+import io.coordination.benchmarks.loopback.LogSilencer;
 import io.coordination.benchmarks.report.Goals;
 import io.coordination.benchmarks.report.Machine;
 import io.coordination.benchmarks.report.Page;
@@ -24,11 +24,11 @@ public final class JobsSuite {
     /** ShedLock's {@code lockAtLeastFor}, as a percentage of the period. */
     static final int HOLD_PERCENT = 50;
 
-    private static final int USUAL_JOBS = 500;
-    private static final int USUAL_INSTANCES = 20;
+    private static final int DEFAULT_JOBS = 500;
+    private static final int DEFAULT_INSTANCES = 20;
     private static final List<Integer> SCHEDULER_THREADS = List.of(1, 8);
     private static final Duration PERIOD = Duration.ofSeconds(6);
-    private static final Duration PERIOD_OF_ONE_JOB = Duration.ofSeconds(1);
+    private static final Duration SINGLE_JOB_PERIOD = Duration.ofSeconds(1);
     private static final Duration IDLE = Duration.ofSeconds(5);
     private static final int ROUND_TRIPS_GOAL = 10;
 
@@ -40,8 +40,8 @@ public final class JobsSuite {
 
     public JobsSuite(int rounds, Map<String, String> environment) {
         this.rounds = rounds;
-        this.jobs = Integer.parseInt(environment.getOrDefault("JOBS", Integer.toString(USUAL_JOBS)));
-        this.instances = Integer.parseInt(environment.getOrDefault("INSTANCES", Integer.toString(USUAL_INSTANCES)));
+        this.jobs = Integer.parseInt(environment.getOrDefault("JOBS", Integer.toString(DEFAULT_JOBS)));
+        this.instances = Integer.parseInt(environment.getOrDefault("INSTANCES", Integer.toString(DEFAULT_INSTANCES)));
     }
 
     /** Whether the default sizes are used. */
@@ -50,7 +50,7 @@ public final class JobsSuite {
     }
 
     public Page run() throws Exception {
-        Quiet.please();
+        LogSilencer.silence();
         describe();
         List<List<String>> idle = new ArrayList<>();
         for (Store store : List.of(Store.POSTGRESQL, Store.REDIS)) {
@@ -90,8 +90,8 @@ public final class JobsSuite {
         }
         fleet.setSchedulerThreads(1);
         for (Contender contender : Contender.values()) {
-            fleet.schedule(contender, 1, PERIOD_OF_ONE_JOB);
-            List<Result> results = fleet.measure(1 + rounds, PERIOD_OF_ONE_JOB);
+            fleet.schedule(contender, 1, SINGLE_JOB_PERIOD);
+            List<Result> results = fleet.measure(1 + rounds, SINGLE_JOB_PERIOD);
             rows.add(row(contender.label + ", 1 job", 1, results.subList(1, results.size())));
         }
         page.table(
@@ -105,11 +105,11 @@ public final class JobsSuite {
         boolean haveAllRun = results.stream().allMatch(result -> result.jobs() == jobs);
         return List.of(
                 label,
-                spread(results, result -> result.runs() / jobs).inWords(),
-                spread(results, result -> result.calls().roundTrips() / jobs).inWords(),
-                spread(results, result -> result.calls().statements() / jobs).inWords(),
-                spread(results, result -> result.calls().ofJobRows() / jobs).inWords(),
-                haveAllRun ? spread(results, Result::millis).inWords() : "some did not run");
+                spread(results, result -> result.runs() / jobs).format(),
+                spread(results, result -> result.calls().roundTrips() / jobs).format(),
+                spread(results, result -> result.calls().statements() / jobs).format(),
+                spread(results, result -> result.calls().jobRowStatements() / jobs).format(),
+                haveAllRun ? spread(results, Result::millis).format() : "some did not run");
     }
 
     private static Spread spread(List<Result> results, ToDoubleFunction<Result> figure) {
@@ -118,14 +118,14 @@ public final class JobsSuite {
 
     private List<String> measureIdle(Fleet fleet, Store store) throws InterruptedException {
         fleet.scheduleYearly(0);
-        Calls without = idleCalls(fleet);
+        Calls withoutJobs = idleCalls(fleet);
         fleet.scheduleYearly(jobs);
-        Calls with = idleCalls(fleet);
+        Calls withJobs = idleCalls(fleet);
         return List.of(
                 store.label(),
-                Long.toString(with.roundTrips()),
-                Long.toString(with.ofJobRows()),
-                Long.toString(without.roundTrips()));
+                Long.toString(withJobs.roundTrips()),
+                Long.toString(withJobs.jobRowStatements()),
+                Long.toString(withoutJobs.roundTrips()));
     }
 
     /** Starts counting once the calls caused by changing the jobs have stopped. */
@@ -133,7 +133,7 @@ public final class JobsSuite {
         Calls settling;
         do {
             settling = fleet.callsDuring(Duration.ofMillis(500));
-        } while (settling.ofJobRows() > 0);
+        } while (settling.jobRowStatements() > 0);
         return fleet.callsDuring(IDLE);
     }
 

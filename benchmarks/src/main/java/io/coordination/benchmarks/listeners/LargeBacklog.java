@@ -31,7 +31,7 @@ final class LargeBacklog {
 
     private static final double BYTES_PER_MB = 1 << 20;
 
-    private static final String ROWS_OF_A_DEAD_OWNER = """
+    private static final String INSERT_ORPHANED_ROWS = """
             insert into coordination_outbox (id, application, owner, written_at, topic, payload)
             select gen_random_uuid(), ?, 'dead/1', (extract(epoch from now()) * 1e6)::bigint - ? + n, ?,
                 encode(convert_to(format('{"id":%s,"customer":%s}', n, n), 'UTF8'), 'base64')
@@ -103,7 +103,7 @@ final class LargeBacklog {
     private Result measure(Origin origin, int orders) throws IOException, InterruptedException {
         String database = origin.name().toLowerCase(Locale.ROOT) + "_" + orders;
         fill(database, origin, orders);
-        List<String> properties = setup.ours(Store.POSTGRESQL, Servers.DELAY, database);
+        List<String> properties = setup.starter(Store.POSTGRESQL, Servers.DELAY, database);
         long heapBefore = Heap.used();
         long start = System.nanoTime();
         Result result;
@@ -132,7 +132,7 @@ final class LargeBacklog {
     }
 
     private void fill(String database, Origin origin, int orders) throws IOException {
-        List<String> properties = setup.ours(Store.POSTGRESQL, Duration.ZERO, database);
+        List<String> properties = setup.starter(Store.POSTGRESQL, Duration.ZERO, database);
         // Create the tables and register the listener
         new Instance(properties, Shipping.class, DurableTopic.Listener.class).close();
         try (Instances instances = new Instances()) {
@@ -140,9 +140,9 @@ final class LargeBacklog {
                 case PUBLISHED -> publish(instances.start(properties, DurableTopic.class), orders);
                 case RELEASE_0_2 ->
                     instances
-                            .start(setup.peer(Store.POSTGRESQL, Duration.ZERO, database))
+                            .start(setup.withoutStore(Store.POSTGRESQL, Duration.ZERO, database))
                             .bean(JdbcTemplate.class)
-                            .update(ROWS_OF_A_DEAD_OWNER, Setup.APPLICATION, orders, DurableTopic.NAME, orders);
+                            .update(INSERT_ORPHANED_ROWS, Setup.APPLICATION, orders, DurableTopic.NAME, orders);
             }
         }
     }

@@ -1,7 +1,7 @@
 package io.coordination.benchmarks.listeners;
 
 import com.github.kagkarlsson.scheduler.Scheduler;
-import io.coordination.benchmarks.loopback.Quiet;
+import io.coordination.benchmarks.loopback.LogSilencer;
 import io.coordination.benchmarks.report.Goals;
 import io.coordination.benchmarks.report.Latencies;
 import io.coordination.benchmarks.report.Machine;
@@ -32,7 +32,7 @@ public final class ListenersSuite {
     private static final String DB_SCHEDULER = "PostgreSQL, db-scheduler";
 
     /** The number of orders per handler thread and per second of an iteration. */
-    private static final int ORDERS = 100;
+    private static final int ORDERS_PER_THREAD_SECOND = 100;
 
     private static final int FEW_KEYS = 20;
 
@@ -52,12 +52,12 @@ public final class ListenersSuite {
         this.rounds = rounds;
         this.iteration = iteration;
         this.threads = Integer.parseInt(environment.getOrDefault("THREADS", "4"));
-        this.orders = threads * (int) Math.max(2, ORDERS * iteration.toMillis() / 1_000);
+        this.orders = threads * (int) Math.max(2, ORDERS_PER_THREAD_SECOND * iteration.toMillis() / 1_000);
         this.backlog = Integer.parseInt(environment.getOrDefault("BACKLOG", "0"));
     }
 
     public Page run() throws Exception {
-        Quiet.please();
+        LogSilencer.silence();
         try (Servers servers = new Servers()) {
             Setup setup = new Setup(servers, threads);
             describe(setup);
@@ -99,16 +99,16 @@ public final class ListenersSuite {
     private void startShops(Setup setup, Instances instances) throws IOException {
         Map<String, Instance> started = new LinkedHashMap<>();
         for (Store store : DATABASES) {
-            List<String> ours = setup.ours(store, Servers.DELAY, "ours");
+            List<String> starter = setup.starter(store, Servers.DELAY, "ours");
             started.put(
-                    ours(store),
-                    instances.start(ours, Shipping.class, DurableTopic.class, DurableTopic.Listener.class));
+                    starter(store),
+                    instances.start(starter, Shipping.class, DurableTopic.class, DurableTopic.Listener.class));
             if (store == Store.POSTGRESQL) {
                 started.put(MODULITH, instances.start(setup.modulith(), Shipping.class, ModulithEvents.class));
-                List<String> scheduler = setup.peer(store, Servers.DELAY, "scheduler");
+                List<String> scheduler = setup.withoutStore(store, Servers.DELAY, "scheduler");
                 started.put(DB_SCHEDULER, instances.start(scheduler, Shipping.class, ScheduledTasks.class));
             }
-            List<String> direct = setup.peer(store, Servers.DELAY, "direct");
+            List<String> direct = setup.withoutStore(store, Servers.DELAY, "direct");
             started.put(direct(store), instances.start(direct, Shipping.class, DirectCalls.class));
         }
         started.forEach((label, instance) -> shops.put(label, new Shop(instance, instance, setup.publishers())));
@@ -117,7 +117,7 @@ public final class ListenersSuite {
     /** Starts applications with two instances each, only one of which has the listener. */
     private void startPairs(Setup setup, Instances instances) throws Exception {
         for (Store store : DATABASES) {
-            List<String> properties = setup.ours(store, Servers.DELAY, "pair");
+            List<String> properties = setup.starter(store, Servers.DELAY, "pair");
             Instance listener = instances.start(properties, Shipping.class, DurableTopic.Listener.class);
             Shop pair = new Shop(instances.start(properties, DurableTopic.class), listener, setup.publishers());
             Shop.Rates unused = pair.publishAndHandle(Handler.INSERT, orders);
@@ -133,7 +133,7 @@ public final class ListenersSuite {
                 Shop shop = entry.getValue();
                 handled.add(entry.getKey(), shop.handleBacklog(handler, orders, Shop.NEW_KEYS));
                 shop.verify();
-                if (entry.getKey().equals(ours(Store.POSTGRESQL))) {
+                if (entry.getKey().equals(starter(Store.POSTGRESQL))) {
                     String label = entry.getKey() + ", " + FEW_KEYS + " keys";
                     handled.add(label, shop.handleBacklog(handler, orders, id -> id % FEW_KEYS));
                     shop.verify();
@@ -141,7 +141,7 @@ public final class ListenersSuite {
             }
         }
         List<List<String>> rows = handled.labels().stream()
-                .map(label -> List.of(label, handled.of(label).inWords()))
+                .map(label -> List.of(label, handled.of(label).format()))
                 .toList();
         page.table(handled.title(), List.of("", "handled per second"), rows);
         if (handler == Handler.INSERT) {
@@ -164,7 +164,7 @@ public final class ListenersSuite {
         }
         List<List<String>> rows = handled.labels().stream()
                 .map(label -> List.of(
-                        label, handled.of(label).inWords(), published.of(label).inWords()))
+                        label, handled.of(label).format(), published.of(label).format()))
                 .toList();
         page.table(handled.title(), List.of("", "handled per second", "published per second"), rows);
         if (handler == Handler.INSERT) {
@@ -175,28 +175,28 @@ public final class ListenersSuite {
     }
 
     private void addGoals(Rates handled) {
-        String ours = ours(Store.POSTGRESQL);
+        String starter = starter(Store.POSTGRESQL);
         String title = handled.title() + ", PostgreSQL: ratio to ";
-        goals.atLeast(title + "Spring Modulith", 1, handled.ratio(ours, MODULITH));
-        goals.atLeast(title + "db-scheduler", 1, handled.ratio(ours, DB_SCHEDULER));
+        goals.atLeast(title + "Spring Modulith", 1, handled.ratio(starter, MODULITH));
+        goals.atLeast(title + "db-scheduler", 1, handled.ratio(starter, DB_SCHEDULER));
         for (Store store : DATABASES) {
             goals.atLeast(
                     handled.title() + ", " + store.label() + ": ratio to direct calls",
                     0.7,
-                    handled.ratio(ours(store), direct(store)));
+                    handled.ratio(starter(store), direct(store)));
         }
     }
 
     private void measureLatency() throws InterruptedException {
         Map<String, Latencies> latencies = new LinkedHashMap<>();
         shops.keySet().forEach(label -> latencies.put(label, new Latencies()));
-        List<String> turns = new ArrayList<>(shops.keySet());
+        List<String> labels = new ArrayList<>(shops.keySet());
         long length = iteration.toNanos() * rounds * IDLE_ITERATIONS;
         long start = System.nanoTime();
         do {
             // A fixed order could synchronize with a contender's polling interval
-            Collections.shuffle(turns);
-            for (String label : turns) {
+            Collections.shuffle(labels);
+            for (String label : labels) {
                 Objects.requireNonNull(latencies.get(label))
                         .add(Objects.requireNonNull(shops.get(label)).latency());
             }
@@ -213,7 +213,7 @@ public final class ListenersSuite {
         page.paragraph(
                 "The contenders take turns in random order, one message at a time." + " Timing starts before the publisher sends its commit, so it includes that flush, and" + " ends at the first line of the handler.");
         for (Store store : DATABASES) {
-            for (String label : List.of(ours(store), onAnotherInstance(store))) {
+            for (String label : List.of(starter(store), onAnotherInstance(store))) {
                 double median = millis(Objects.requireNonNull(latencies.get(label)), 0.5);
                 goals.atMost("Idle, " + label.replace("**", "") + ": median, ms", 20, Spread.of(List.of(median)));
             }
@@ -226,16 +226,16 @@ public final class ListenersSuite {
         }
     }
 
-    private static double millis(Latencies samples, double share) {
-        return Latencies.micros(List.of(samples), share) / 1_000;
+    private static double millis(Latencies samples, double quantile) {
+        return Latencies.micros(List.of(samples), quantile) / 1_000;
     }
 
-    private static String ours(Store store) {
+    private static String starter(Store store) {
         return store.label() + ", **`oncePerApplication`**";
     }
 
     private static String onAnotherInstance(Store store) {
-        return ours(store) + " on another instance";
+        return starter(store) + " on another instance";
     }
 
     private static String direct(Store store) {

@@ -25,7 +25,7 @@ record Setup(Servers servers, int threads) {
         return 4 * threads;
     }
 
-    List<String> ours(Store store, Duration delay, String database) throws IOException {
+    List<String> starter(Store store, Duration delay, String database) throws IOException {
         List<String> properties = common(store, delay, database);
         properties.add("coordination.messages.topics." + DurableTopic.NAME + ".publish=durable");
         properties.add("coordination.messages.topics." + DurableTopic.NAME + ".concurrency=" + threads);
@@ -33,7 +33,7 @@ record Setup(Servers servers, int threads) {
     }
 
     /** Returns the properties of an application whose database the starter does not use. */
-    List<String> peer(Store store, Duration delay, String database) throws IOException {
+    List<String> withoutStore(Store store, Duration delay, String database) throws IOException {
         List<String> properties = common(store, delay, database);
         properties.removeIf(property -> property.startsWith("coordination."));
         properties.add("coordination.store=local");
@@ -41,7 +41,7 @@ record Setup(Servers servers, int threads) {
     }
 
     List<String> modulith() throws IOException {
-        List<String> properties = peer(Store.POSTGRESQL, Servers.DELAY, "modulith");
+        List<String> properties = withoutStore(Store.POSTGRESQL, Servers.DELAY, "modulith");
         properties.add(ModulithFilter.PROPERTY + "=true");
         properties.add("spring.modulith.events.completion-mode=delete");
         properties.add("spring.task.execution.pool.core-size=" + threads);

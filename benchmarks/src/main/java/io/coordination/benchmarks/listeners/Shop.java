@@ -1,6 +1,6 @@
 package io.coordination.benchmarks.listeners;
 
-import io.coordination.benchmarks.loopback.Patience;
+import io.coordination.benchmarks.loopback.Await;
 import io.coordination.benchmarks.stores.Instance;
 import java.util.Collections;
 import java.util.List;
@@ -56,7 +56,7 @@ final class Shop {
         int share = orders / publishers;
         Phaser written = new Phaser(publishers);
         AtomicLong start = new AtomicLong(Long.MAX_VALUE);
-        inEachPublisher(() -> transaction.executeWithoutResult(status -> {
+        runOnAllPublishers(() -> transaction.executeWithoutResult(status -> {
             try {
                 long first = lastId.getAndAdd(share) + 1;
                 List<Long> ids = LongStream.range(first, first + share).boxed().toList();
@@ -73,10 +73,10 @@ final class Shop {
     /** Publishes each order in its own transaction, without pausing. */
     Rates publishAndHandle(Handler handler, int orders) throws InterruptedException, ExecutionException {
         shipping.use(handler);
-        AtomicInteger left = new AtomicInteger(orders);
+        AtomicInteger remaining = new AtomicInteger(orders);
         long start = System.nanoTime();
-        inEachPublisher(() -> {
-            while (left.getAndDecrement() > 0) {
+        runOnAllPublishers(() -> {
+            while (remaining.getAndDecrement() > 0) {
                 long unused = sell();
             }
         });
@@ -97,7 +97,7 @@ final class Shop {
      * verifies the shipments.
      */
     void verify() throws InterruptedException {
-        Patience.until(() -> !contender.hasRows(), "the rows of handled messages are deleted");
+        Await.until(() -> !contender.hasRows(), "the rows of handled messages are deleted");
         long shipments = shipping.countShipments();
         if (shipments != lastId.get()) {
             throw new IllegalStateException(lastId + " orders must be shipped, but found " + shipments + " shipments.");
@@ -118,7 +118,7 @@ final class Shop {
         }));
     }
 
-    private void inEachPublisher(Runnable work) throws InterruptedException, ExecutionException {
+    private void runOnAllPublishers(Runnable work) throws InterruptedException, ExecutionException {
         ExecutorService threads = Executors.newFixedThreadPool(publishers);
         try {
             List<Callable<Object>> calls = Collections.nCopies(publishers, Executors.callable(work));

@@ -40,7 +40,7 @@ public class LockBenchmark {
     private String[] keys = {};
 
     @Setup
-    public void name() {
+    public void createResources() {
         resources = new Resource[names];
         keys = new String[names];
         for (int i = 0; i < names; i++) {
@@ -56,31 +56,31 @@ public class LockBenchmark {
 
     @Benchmark
     public long lease() throws InterruptedException {
-        try (Lease lease = manager.acquire(resources[any()], options)) {
+        try (Lease lease = manager.acquire(resources[randomIndex()], options)) {
             return lease.token().value();
         }
     }
 
     @Benchmark
     public int reentrantLockFair() {
-        return under(fair.of(keys[any()]));
+        return lockAndUnlock(fair.of(keys[randomIndex()]));
     }
 
     @Benchmark
     public int reentrantLockUnfair() {
-        return under(unfair.of(keys[any()]));
+        return lockAndUnlock(unfair.of(keys[randomIndex()]));
     }
 
     @Benchmark
     public int defaultLockRegistry() {
-        return under(registry.obtain(keys[any()]));
+        return lockAndUnlock(registry.obtain(keys[randomIndex()]));
     }
 
-    private int any() {
+    private int randomIndex() {
         return names == 1 ? 0 : ThreadLocalRandom.current().nextInt(names);
     }
 
-    private static int under(Lock lock) {
+    private static int lockAndUnlock(Lock lock) {
         lock.lock();
         try {
             return lock.hashCode();

@@ -23,7 +23,7 @@ public final class ChildProcess implements Closeable {
     private final Process process;
 
     /** The time at which each keyword was last printed. */
-    private final Map<String, Long> said = new ConcurrentHashMap<>();
+    private final Map<String, Long> lastPrintedAt = new ConcurrentHashMap<>();
 
     /**
      * Starts the process, and returns when it has printed {@code READY}.
@@ -39,17 +39,17 @@ public final class ChildProcess implements Closeable {
         process = new ProcessBuilder(command)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
-        Thread reader = new Thread(this::listen, "reader");
+        Thread reader = new Thread(this::readOutput, "reader");
         reader.setDaemon(true);
         reader.start();
-        Patience.until(() -> said.containsKey("READY"), main.getSimpleName() + " is ready");
+        Await.until(() -> lastPrintedAt.containsKey("READY"), main.getSimpleName() + " is ready");
     }
 
-    private void listen() {
+    private void readOutput() {
         try (BufferedReader lines = process.inputReader(StandardCharsets.UTF_8)) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 String[] words = line.split(" ");
-                said.put(words[0], Long.parseLong(words[1]));
+                lastPrintedAt.put(words[0], Long.parseLong(words[1]));
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -60,8 +60,8 @@ public final class ChildProcess implements Closeable {
      * Returns when the keyword was last printed, on the machine's monotonic clock, or {@link Long#MIN_VALUE} if it
      * never was.
      */
-    public long said(String what) {
-        return said.getOrDefault(what, Long.MIN_VALUE);
+    public long lastPrintedAt(String keyword) {
+        return lastPrintedAt.getOrDefault(keyword, Long.MIN_VALUE);
     }
 
     public void sendLine() throws IOException {

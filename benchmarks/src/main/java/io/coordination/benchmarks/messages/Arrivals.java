@@ -8,12 +8,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Counts the received messages per sender, and records their latency if they carry a send time. */
-final class Arrivals implements Group.Ear {
+final class Arrivals implements Group.MessageListener {
 
     private static final int HEADER = Integer.BYTES + Long.BYTES;
 
     /** The spacing between the counters of different threads, so that they do not share a cache line. */
-    private static final int APART = 16;
+    private static final int PADDING = 16;
 
     private final int members;
     private final AtomicLongArray counts;
@@ -21,8 +21,8 @@ final class Arrivals implements Group.Ear {
 
     Arrivals(int members) {
         this.members = members;
-        this.counts = new AtomicLongArray(members * members * APART);
-        this.latencies = anew(members);
+        this.counts = new AtomicLongArray(members * members * PADDING);
+        this.latencies = newLatencies(members);
     }
 
     /** Creates a message that is counted but not timed. */
@@ -39,7 +39,7 @@ final class Arrivals implements Group.Ear {
     }
 
     @Override
-    public void heard(int member, ByteBuffer message) {
+    public void received(int member, ByteBuffer message) {
         long now = System.nanoTime();
         int sender = message.getInt();
         long sentAt = message.getLong();
@@ -58,7 +58,7 @@ final class Arrivals implements Group.Ear {
     }
 
     /** Returns the number of a sender's messages that all other members have received. */
-    long everywhere(int sender) {
+    long receivedByAll(int sender) {
         return IntStream.range(0, members)
                 .filter(member -> member != sender)
                 .mapToLong(member -> counts.getAcquire(index(member, sender)))
@@ -69,7 +69,7 @@ final class Arrivals implements Group.Ear {
     /** Returns the total number of messages received by all members. */
     long total() {
         long total = 0;
-        for (int index = 0; index < counts.length(); index += APART) {
+        for (int index = 0; index < counts.length(); index += PADDING) {
             total += counts.getAcquire(index);
         }
         return total;
@@ -78,15 +78,15 @@ final class Arrivals implements Group.Ear {
     /** Returns the latencies recorded since the last call. Call only while no messages are in flight. */
     List<Latencies> takeLatencies() {
         List<Latencies> taken = latencies;
-        latencies = anew(members);
-        return taken.stream().filter(one -> one.count() > 0).toList();
+        latencies = newLatencies(members);
+        return taken.stream().filter(each -> each.count() > 0).toList();
     }
 
     private int index(int member, int sender) {
-        return (member * members + sender) * APART;
+        return (member * members + sender) * PADDING;
     }
 
-    private static List<Latencies> anew(int members) {
+    private static List<Latencies> newLatencies(int members) {
         return Stream.generate(Latencies::new).limit(members).toList();
     }
 }

@@ -1,6 +1,6 @@
 package io.coordination.benchmarks.messages;
 
-import io.coordination.benchmarks.loopback.Patience;
+import io.coordination.benchmarks.loopback.Await;
 import io.coordination.channel.Body;
 import io.coordination.channel.Channel;
 import io.coordination.channel.Destination;
@@ -19,10 +19,10 @@ final class BareLinks implements Group {
 
     private final List<Channel> channels = new ArrayList<>();
 
-    BareLinks(Links links, Ear ear) {
-        for (Links.End end : links.ends()) {
+    BareLinks(Links links, MessageListener listener) {
+        for (Links.Endpoint end : links.endpoints()) {
             int member = channels.size();
-            end.channel().receive(LOAD, (from, body) -> ear.heard(member, ByteBuffer.wrap(body.bytes())));
+            end.channel().receive(LOAD, (from, body) -> listener.received(member, ByteBuffer.wrap(body.bytes())));
             channels.add(end.channel());
         }
     }
@@ -33,7 +33,7 @@ final class BareLinks implements Group {
         for (int other = 0; other < channels.size(); other++) {
             if (other != member) {
                 String node = Links.node(other);
-                Patience.until(
+                Await.until(
                         () -> channels.get(member).send(node, Lane.DATA, LOAD, body), "the link has capacity");
             }
         }

@@ -1,6 +1,6 @@
 package io.coordination.benchmarks.messages;
 
-import io.coordination.benchmarks.loopback.Patience;
+import io.coordination.benchmarks.loopback.Await;
 import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.causal.MessagesStatus;
 import io.coordination.causal.PayloadCodec;
@@ -19,7 +19,7 @@ final class CausalOrder implements Group {
     static final String TOPIC = "load";
 
     /** Waits long enough that a busy machine does not fail the benchmark. */
-    static final PublishOptions PATIENT = PublishOptions.defaults().withWaitAtMost(Duration.ofMinutes(1));
+    static final PublishOptions LONG_WAIT = PublishOptions.defaults().withWaitAtMost(Duration.ofMinutes(1));
 
     /** A pass-through codec, because serialization cost is not being measured. */
     static final PayloadCodec BYTES = new PayloadCodec() {
@@ -45,8 +45,8 @@ final class CausalOrder implements Group {
     private final List<CrossInstanceSynchronizer> members = new ArrayList<>();
 
     /** Must be created before the links are opened. */
-    CausalOrder(Links links, Ear ear) {
-        for (Links.End end : links.ends()) {
+    CausalOrder(Links links, MessageListener listener) {
+        for (Links.Endpoint end : links.endpoints()) {
             int member = members.size();
             CrossInstanceSynchronizer synchronizer = new SynchronizerBuilder(end.self(), BYTES)
                     .channel(end.channel())
@@ -54,7 +54,7 @@ final class CausalOrder implements Group {
                     .scheduler(end.timer())
                     .build();
             synchronizer.subscribe(
-                    Subscriber.of(TOPIC, ByteBuffer.class, message -> ear.heard(member, message.payload())));
+                    Subscriber.of(TOPIC, ByteBuffer.class, message -> listener.received(member, message.payload())));
             members.add(synchronizer);
         }
     }
@@ -67,13 +67,13 @@ final class CausalOrder implements Group {
     static void start(List<CrossInstanceSynchronizer> members) throws InterruptedException {
         members.forEach(CrossInstanceSynchronizer::start);
         for (CrossInstanceSynchronizer member : members) {
-            Patience.until(() -> member.status().state() == MessagesStatus.State.JOINED, "a member has joined");
+            Await.until(() -> member.status().state() == MessagesStatus.State.JOINED, "a member has joined");
         }
     }
 
     @Override
     public void publish(int member, byte[] message) {
-        var unused = members.get(member).publish(TOPIC, message, PATIENT);
+        var unused = members.get(member).publish(TOPIC, message, LONG_WAIT);
     }
 
     @Override

@@ -15,7 +15,7 @@ import java.util.Objects;
  */
 final class Contest implements Closeable {
 
-    private static final int MEASURED = 3;
+    private static final int MEASURED_ITERATIONS = 3;
 
     private final int members;
     private final List<Links> links = new ArrayList<>();
@@ -42,7 +42,7 @@ final class Contest implements Closeable {
         Links listed = Links.listed(members);
         contest.groups.put(Contender.LIMIT, new BareLinks(listed, contest.arrivals(Contender.LIMIT)));
         contest.open(listed);
-        contest.startCausalOrder(Contender.COPIES, Links.ofCopies(members));
+        contest.startCausalOrder(Contender.COPIES, Links.discovered(members));
         try (JGroupsTls tls = new JGroupsTls()) {
             contest.groups.put(
                     Contender.JGROUPS_TLS,
@@ -64,7 +64,7 @@ final class Contest implements Closeable {
     }
 
     private Arrivals arrivals(Contender contender) {
-        return arrivals.computeIfAbsent(contender, first -> new Arrivals(members));
+        return arrivals.computeIfAbsent(contender, key -> new Arrivals(members));
     }
 
     /** Runs the contenders without recording results. */
@@ -81,28 +81,28 @@ final class Contest implements Closeable {
         Map<Contender, List<Trial>> all = new EnumMap<>(Contender.class);
         for (int round = 0; round < rounds; round++) {
             for (Contender contender : groups.keySet()) {
-                Trial trial = trial(contender, bytes, iteration.multipliedBy(MEASURED));
-                all.computeIfAbsent(contender, first -> new ArrayList<>()).add(trial);
+                Trial trial = trial(contender, bytes, iteration.multipliedBy(MEASURED_ITERATIONS));
+                all.computeIfAbsent(contender, key -> new ArrayList<>()).add(trial);
                 System.out.println(members + " members, " + bytes + " bytes: " + contender + " " + trial);
             }
         }
         return all;
     }
 
-    private Trial trial(Contender contender, int bytes, Duration length) throws Exception {
+    private Trial trial(Contender contender, int bytes, Duration duration) throws Exception {
         Group group = groups.get(contender);
         if (group == null) {
             throw new IllegalStateException(contender + " was not started.");
         }
-        double perSecond = new Flood(group, arrivals(contender), bytes).run(length);
-        return Trial.of(perSecond, Drip.run(group, arrivals(contender), bytes, Drip.PER_SECOND, length));
+        double perSecond = new Flood(group, arrivals(contender), bytes).run(duration);
+        return Trial.of(perSecond, SteadyLoad.run(group, arrivals(contender), bytes, SteadyLoad.PER_SECOND, duration));
     }
 
     /** Runs a trial in which one member publishes at the given rate. */
-    Trial atRate(Contender contender, int bytes, int perSecond, Duration length) throws Exception {
+    Trial atRate(Contender contender, int bytes, int perSecond, Duration duration) throws Exception {
         return Trial.of(
                 perSecond,
-                Drip.run(Objects.requireNonNull(groups.get(contender)), arrivals(contender), bytes, perSecond, length));
+                SteadyLoad.run(Objects.requireNonNull(groups.get(contender)), arrivals(contender), bytes, perSecond, duration));
     }
 
     @Override

@@ -1,6 +1,6 @@
 package io.coordination.benchmarks.messages;
 
-import io.coordination.benchmarks.loopback.Patience;
+import io.coordination.benchmarks.loopback.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +25,7 @@ final class Flood {
     private final Group group;
     private final Arrivals arrivals;
     private final int bytes;
-    private volatile boolean isOver;
+    private volatile boolean isStopped;
 
     Flood(Group group, Arrivals arrivals, int bytes) {
         this.group = group;
@@ -37,42 +37,42 @@ final class Flood {
      * Returns the number of messages received per second by all members together. Blocks until all messages have
      * arrived.
      */
-    double run(Duration length) throws Exception {
+    double run(Duration duration) throws Exception {
         ExecutorService threads = Executors.newFixedThreadPool(arrivals.members());
         try {
-            List<Future<Long>> ends = new ArrayList<>();
+            List<Future<Long>> publishers = new ArrayList<>();
             for (int i = 0; i < arrivals.members(); i++) {
                 int member = i;
-                ends.add(threads.submit(() -> publish(member)));
+                publishers.add(threads.submit(() -> publish(member)));
             }
-            TimeUnit.NANOSECONDS.sleep(length.toNanos() / 10); // Wait for the steady state
+            TimeUnit.NANOSECONDS.sleep(duration.toNanos() / 10); // Wait for the steady state
             long before = arrivals.total();
             long start = System.nanoTime();
-            TimeUnit.NANOSECONDS.sleep(length.toNanos());
+            TimeUnit.NANOSECONDS.sleep(duration.toNanos());
             double perSecond = (arrivals.total() - before) * NANOS_PER_SECOND / (System.nanoTime() - start);
-            isOver = true;
-            for (int member = 0; member < ends.size(); member++) {
+            isStopped = true;
+            for (int member = 0; member < publishers.size(); member++) {
                 int sender = member;
-                long published = ends.get(member).get();
-                Patience.until(() -> arrivals.everywhere(sender) == published, "all messages have arrived");
+                long published = publishers.get(member).get();
+                Await.until(() -> arrivals.receivedByAll(sender) == published, "all messages have arrived");
             }
             return perSecond;
         } finally {
-            isOver = true;
+            isStopped = true;
             threads.shutdownNow();
         }
     }
 
     private long publish(int member) throws Exception {
-        long published = arrivals.everywhere(member);
-        long room = published + WINDOW;
-        while (!isOver) {
-            if (published < room) {
+        long published = arrivals.receivedByAll(member);
+        long windowEnd = published + WINDOW;
+        while (!isStopped) {
+            if (published < windowEnd) {
                 group.publish(member, Arrivals.message(member, bytes));
                 published++;
             } else {
-                room = arrivals.everywhere(member) + WINDOW;
-                if (published >= room) {
+                windowEnd = arrivals.receivedByAll(member) + WINDOW;
+                if (published >= windowEnd) {
                     LockSupport.parkNanos(PAUSE);
                 }
             }

@@ -14,7 +14,7 @@ interface Group extends Closeable {
 
     /** Receives the messages delivered to members. Calls are sequential for each pair of sender and receiver. */
     @FunctionalInterface
-    interface Ear {
-        void heard(int member, ByteBuffer message);
+    interface MessageListener {
+        void received(int member, ByteBuffer message);
     }
 }

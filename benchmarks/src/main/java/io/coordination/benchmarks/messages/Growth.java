@@ -23,17 +23,17 @@ record Growth(double micros, double bytes) {
     private static final int PAYLOAD = 100;
     private static final double NANOS_PER_MICRO = 1_000;
 
-    static Growth of(int members, Duration length) throws Exception {
+    static Growth of(int members, Duration duration) throws Exception {
         LongAdder bytes = new LongAdder();
         Arrivals arrivals = new Arrivals(members);
         try (InMemory group = new InMemory(members, arrivals, bytes)) {
-            double unused = new Flood(group, arrivals, PAYLOAD).run(length);
+            double unused = new Flood(group, arrivals, PAYLOAD).run(duration);
             long before = arrivals.total();
-            long busy = processorTime();
+            long cpuTimeBefore = processorTime();
             bytes.reset();
-            unused = new Flood(group, arrivals, PAYLOAD).run(length);
+            unused = new Flood(group, arrivals, PAYLOAD).run(duration);
             double received = arrivals.total() - before;
-            return new Growth((processorTime() - busy) / NANOS_PER_MICRO / received, bytes.sum() / received - PAYLOAD);
+            return new Growth((processorTime() - cpuTimeBefore) / NANOS_PER_MICRO / received, bytes.sum() / received - PAYLOAD);
         }
     }
 
@@ -46,8 +46,8 @@ record Growth(double micros, double bytes) {
 
         private final List<CrossInstanceSynchronizer> members = new ArrayList<>();
 
-        InMemory(int howMany, Ear ear, LongAdder bytes) throws InterruptedException {
-            for (CountingChannel channel : CountingChannel.of(howMany, bytes::add)) {
+        InMemory(int memberCount, MessageListener listener, LongAdder bytes) throws InterruptedException {
+            for (CountingChannel channel : CountingChannel.of(memberCount, bytes::add)) {
                 int number = members.size();
                 CrossInstanceSynchronizer member = new SynchronizerBuilder(channel.self(), CausalOrder.BYTES)
                         .channel(channel)
@@ -55,7 +55,7 @@ record Growth(double micros, double bytes) {
                 member.subscribe(Subscriber.of(
                         CausalOrder.TOPIC,
                         byte[].class,
-                        message -> ear.heard(number, ByteBuffer.wrap(message.payload()))));
+                        message -> listener.received(number, ByteBuffer.wrap(message.payload()))));
                 members.add(member);
             }
             CausalOrder.start(members);
@@ -63,7 +63,7 @@ record Growth(double micros, double bytes) {
 
         @Override
         public void publish(int member, byte[] message) {
-            var unused = members.get(member).publish(CausalOrder.TOPIC, message, CausalOrder.PATIENT);
+            var unused = members.get(member).publish(CausalOrder.TOPIC, message, CausalOrder.LONG_WAIT);
         }
 
         @Override

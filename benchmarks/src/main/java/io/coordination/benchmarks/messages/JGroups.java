@@ -1,7 +1,7 @@
 package io.coordination.benchmarks.messages;
 
 import io.coordination.benchmarks.loopback.Loopback;
-import io.coordination.benchmarks.loopback.Patience;
+import io.coordination.benchmarks.loopback.Await;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -25,22 +25,22 @@ final class JGroups implements Group {
     private final List<JChannel> members = new ArrayList<>();
 
     /** @param tcp additional transport properties */
-    JGroups(int howMany, Map<String, String> tcp, Ear ear) throws Exception {
+    JGroups(int memberCount, Map<String, String> tcp, MessageListener listener) throws Exception {
         List<Integer> ports = new ArrayList<>();
-        for (int i = 0; i < howMany; i++) {
+        for (int i = 0; i < memberCount; i++) {
             ports.add(Loopback.freePort());
         }
         String hosts =
                 ports.stream().map(port -> Loopback.host() + "[" + port + "]").collect(Collectors.joining(","));
-        for (int member = 0; member < howMany; member++) {
+        for (int member = 0; member < memberCount; member++) {
             JChannel channel = new JChannel(stack(ports.get(member), hosts, tcp));
             members.add(channel);
             channel.setDiscardOwnMessages(true);
-            channel.setReceiver(new Member(member, ear));
+            channel.setReceiver(new Member(member, listener));
             channel.connect("benchmark");
         }
         for (JChannel channel : members) {
-            Patience.until(() -> channel.getView().size() == howMany, "all members see each other");
+            Await.until(() -> channel.getView().size() == memberCount, "all members see each other");
         }
     }
 
@@ -49,7 +49,7 @@ final class JGroups implements Group {
      * previous one is acknowledged.
      */
     private static ProtocolStackConfigurator stack(int port, String hosts, Map<String, String> tcp) throws Exception {
-        Map<String, Map<String, String>> own = Map.of(
+        Map<String, Map<String, String>> overrides = Map.of(
                 "TCP",
                 Map.of(
                         "bind_addr",
@@ -68,7 +68,7 @@ final class JGroups implements Group {
                 Map.of("print_local_addr", "false"));
         ProtocolStackConfigurator stack = ConfiguratorFactory.getStackConfigurator("tcp.xml");
         for (ProtocolConfiguration protocol : stack.getProtocolStack()) {
-            protocol.getProperties().putAll(own.getOrDefault(protocol.getProtocolName(), Map.of()));
+            protocol.getProperties().putAll(overrides.getOrDefault(protocol.getProtocolName(), Map.of()));
             if (protocol.getProtocolName().equals("TCP")) {
                 protocol.getProperties().putAll(tcp);
             }
@@ -86,10 +86,10 @@ final class JGroups implements Group {
         members.forEach(JChannel::close);
     }
 
-    private record Member(int number, Ear ear) implements Receiver {
+    private record Member(int number, MessageListener listener) implements Receiver {
         @Override
         public void receive(Message message) {
-            ear.heard(number, ByteBuffer.wrap(message.getArray(), message.getOffset(), message.getLength()));
+            listener.received(number, ByteBuffer.wrap(message.getArray(), message.getOffset(), message.getLength()));
         }
     }
 }

@@ -2,7 +2,7 @@ package io.coordination.benchmarks.messages;
 
 import io.coordination.ProcessId;
 import io.coordination.benchmarks.loopback.Loopback;
-import io.coordination.benchmarks.loopback.Patience;
+import io.coordination.benchmarks.loopback.Await;
 import io.coordination.channel.MemberState;
 import io.coordination.channel.PeerChannel;
 import io.coordination.channel.PeerChannelBuilder;
@@ -28,9 +28,9 @@ import java.util.function.Consumer;
 final class Links implements Closeable {
 
     /** The endpoint of one member. */
-    record End(ProcessId self, SystemTimeSource time, SystemScheduler timer, PeerChannel channel) {}
+    record Endpoint(ProcessId self, SystemTimeSource time, SystemScheduler timer, PeerChannel channel) {}
 
-    private final List<End> ends = new ArrayList<>();
+    private final List<Endpoint> endpoints = new ArrayList<>();
     private final List<Discovery> discoveries = new ArrayList<>();
 
     private Links() {}
@@ -55,13 +55,13 @@ final class Links implements Closeable {
                     .members(addresses)
                     .secret(Loopback.SECRET)
                     .build();
-            links.ends.add(new End(self, time, timer, channel));
+            links.endpoints.add(new Endpoint(self, time, timer, channel));
         }
         return links;
     }
 
     /** Creates instances that discover each other and use encryption. The links are not opened yet. */
-    static Links ofCopies(int members) {
+    static Links discovered(int members) {
         Links links = new Links();
         Registry registry = new MemoryRegistry();
         SystemTimeSource time = new SystemTimeSource();
@@ -78,7 +78,7 @@ final class Links implements Closeable {
                     timer,
                     Workers.onDemand("discovery"));
             links.discoveries.add(discovery);
-            links.ends.add(new End(self, time, timer, discovery.channel()));
+            links.endpoints.add(new Endpoint(self, time, timer, discovery.channel()));
         }
         return links;
     }
@@ -88,19 +88,19 @@ final class Links implements Closeable {
     }
 
     /** Returns the endpoints, ordered by member number. */
-    List<End> ends() {
-        return ends;
+    List<Endpoint> endpoints() {
+        return endpoints;
     }
 
     void open() throws InterruptedException {
-        ends.forEach(end -> end.channel.start());
+        endpoints.forEach(endpoint -> endpoint.channel.start());
         discoveries.forEach(discovery -> discovery.register().join());
-        for (End end : ends) {
-            Patience.until(
-                    () -> end.channel.members().stream()
+        for (Endpoint endpoint : endpoints) {
+            Await.until(
+                    () -> endpoint.channel.members().stream()
                                     .filter(other -> other.state() == MemberState.UP)
                                     .count()
-                            == ends.size() - 1,
+                            == endpoints.size() - 1,
                     "all links are up");
         }
     }
@@ -108,8 +108,8 @@ final class Links implements Closeable {
     @Override
     public void close() {
         discoveries.forEach(discovery -> discovery.leave().join());
-        ends.forEach(end -> end.channel.close());
-        ends.forEach(end -> end.timer.close());
+        endpoints.forEach(endpoint -> endpoint.channel.close());
+        endpoints.forEach(endpoint -> endpoint.timer.close());
     }
 
     /** Drops all packets, so that all links between discovered instances are direct. */

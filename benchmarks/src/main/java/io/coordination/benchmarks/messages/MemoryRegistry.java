@@ -18,7 +18,7 @@ final class MemoryRegistry implements Registry {
         long now = micros();
         long until = now + TimeUnit.MICROSECONDS.convert(lifetime);
         entries.compute(
-                id, (same, before) -> new Entry(process, details, before == null ? now : before.since(), until));
+                id, (key, existing) -> new Entry(process, details, existing == null ? now : existing.since(), until));
     }
 
     @Override

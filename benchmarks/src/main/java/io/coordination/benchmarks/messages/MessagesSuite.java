@@ -1,6 +1,6 @@
 package io.coordination.benchmarks.messages;
 
-import io.coordination.benchmarks.loopback.Quiet;
+import io.coordination.benchmarks.loopback.LogSilencer;
 import io.coordination.benchmarks.report.Goals;
 import io.coordination.benchmarks.report.Machine;
 import io.coordination.benchmarks.report.Page;
@@ -26,7 +26,7 @@ public final class MessagesSuite {
     private static final List<Integer> BYTES = List.of(100, 4 << 10);
     private static final List<Integer> MEMBERS_IN_MEMORY = List.of(3, 8, 32);
 
-    private static final List<Integer> GROWING = List.of(3, 8, 20, 50);
+    private static final List<Integer> GROWTH_MEMBER_COUNTS = List.of(3, 8, 20, 50);
 
     /** The number of iterations needed for the JIT to compile the message path. */
     private static final int FIRST_WARM_UP = 20;
@@ -65,7 +65,7 @@ public final class MessagesSuite {
     }
 
     public Page run() throws Exception {
-        Quiet.please();
+        LogSilencer.silence();
         page.list(notes());
         if (parts.contains(Part.THREE)) {
             plain(FEW, FIRST_WARM_UP);
@@ -99,7 +99,7 @@ public final class MessagesSuite {
                         1.25,
                         ratio(trials, Contender.CAUSAL, Contender.LIMIT, Trial::median));
                 if (members == FEW) {
-                    goalsBesideJGroups(trials, Contender.CAUSAL, Contender.JGROUPS, bytes, setting);
+                    addJGroupsGoals(trials, Contender.CAUSAL, Contender.JGROUPS, bytes, setting);
                 }
             }
             if (members == FEW) {
@@ -114,7 +114,7 @@ public final class MessagesSuite {
                 String setting = setting(FEW, bytes) + ", encrypted";
                 Map<Contender, List<Trial>> trials = measure(contest, bytes, FIRST_WARM_UP);
                 page.table(setting, COLUMNS, rows(trials, Contender.JGROUPS_TLS));
-                goalsBesideJGroups(trials, Contender.COPIES, Contender.JGROUPS_TLS, bytes, setting);
+                addJGroupsGoals(trials, Contender.COPIES, Contender.JGROUPS_TLS, bytes, setting);
             }
         }
         page.list(
@@ -133,21 +133,21 @@ public final class MessagesSuite {
         return contest.run(bytes, rounds, iteration);
     }
 
-    private void goalsBesideJGroups(
-            Map<Contender, List<Trial>> trials, Contender ours, Contender jgroups, int bytes, String setting) {
+    private void addJGroupsGoals(
+            Map<Contender, List<Trial>> trials, Contender subject, Contender jgroups, int bytes, String setting) {
         goals.atLeast(
                 "throughput relative to JGroups, " + setting,
                 bytes == BYTES.get(0) ? 0.5 : 0.7,
-                ratio(trials, ours, jgroups, Trial::perSecond));
-        goals.atMost("median latency relative to JGroups, " + setting, 1.2, ratio(trials, ours, jgroups, Trial::median));
-        goals.atMost("99th percentile latency relative to JGroups, " + setting, 1.2, ratio(trials, ours, jgroups, Trial::worst));
+                ratio(trials, subject, jgroups, Trial::perSecond));
+        goals.atMost("median latency relative to JGroups, " + setting, 1.2, ratio(trials, subject, jgroups, Trial::median));
+        goals.atMost("99th percentile latency relative to JGroups, " + setting, 1.2, ratio(trials, subject, jgroups, Trial::p99));
     }
 
     private static List<String> notes() {
         return List.of(
                 "JGroups " + Machine.version(JChannel.class) + ". All members run in one JVM, and all traffic uses the loopback interface.",
                 "Messages per second: each member publishes to all others, with at most " + Flood.WINDOW + " messages in flight to the slowest receiver." + " The figure is the total received by all members.",
-                "Latency: a single member publishes " + Drip.PER_SECOND + " messages per second. Latency is measured from the publish call until another" + " member's handler is called, across all receivers.",
+                "Latency: a single member publishes " + SteadyLoad.PER_SECOND + " messages per second. Latency is measured from the publish call until another" + " member's handler is called, across all receivers.",
                 "Baseline: the starter's links, with a secret and without TLS." + " Each message is sent over every link. There is no ordering across senders, and" + " messages lost on a broken link are not resent.",
                 "Causal order: `CrossInstanceSynchronizer` with its defaults over the same links." + " Messages are retained until all members have handled them." + " Members also receive their own messages, which are not counted." + " Handlers read payloads in place, as the JGroups handlers do.",
                 "JGroups offers a weaker guarantee: reliable delivery in per-sender order, with no" + " ordering across senders. It uses its `tcp.xml`, with `TCP_NODELAY`.",
@@ -156,15 +156,15 @@ public final class MessagesSuite {
 
     private static List<List<String>> rows(Map<Contender, List<Trial>> trials, Contender jgroups) {
         List<List<String>> rows = new ArrayList<>();
-        trials.forEach((contender, own) -> rows.add(List.of(
+        trials.forEach((contender, contenderTrials) -> rows.add(List.of(
                 contender.label(),
-                Spread.of(values(own, Trial::perSecond)).inWords(),
-                ratio(trials, contender, Contender.LIMIT, Trial::perSecond).inWords(),
-                ratio(trials, contender, jgroups, Trial::perSecond).inWords(),
-                Spread.of(values(own, Trial::median)).inWords(),
-                Spread.number(Spread.of(values(own, Trial::worst)).median()),
-                ratio(trials, contender, Contender.LIMIT, Trial::median).inWords(),
-                ratio(trials, contender, jgroups, Trial::median).inWords())));
+                Spread.of(values(contenderTrials, Trial::perSecond)).format(),
+                ratio(trials, contender, Contender.LIMIT, Trial::perSecond).format(),
+                ratio(trials, contender, jgroups, Trial::perSecond).format(),
+                Spread.of(values(contenderTrials, Trial::median)).format(),
+                Spread.number(Spread.of(values(contenderTrials, Trial::p99)).median()),
+                ratio(trials, contender, Contender.LIMIT, Trial::median).format(),
+                ratio(trials, contender, jgroups, Trial::median).format())));
         return rows;
     }
 
@@ -192,12 +192,12 @@ public final class MessagesSuite {
 
     private void load(Contest contest) throws Exception {
         List<List<String>> rows = new ArrayList<>();
-        for (int rate : List.of(Drip.PER_SECOND, 10 * Drip.PER_SECOND, 100 * Drip.PER_SECOND)) {
+        for (int rate : List.of(SteadyLoad.PER_SECOND, 10 * SteadyLoad.PER_SECOND, 100 * SteadyLoad.PER_SECOND)) {
             List<String> row = new ArrayList<>(List.of(Spread.number(rate) + " per second"));
             for (Contender contender : List.of(Contender.CAUSAL, Contender.JGROUPS)) {
                 Trial trial = contest.atRate(contender, BYTES.get(0), rate, iteration.multipliedBy(2));
                 row.add(Spread.number(trial.median()));
-                row.add(Spread.number(trial.worst()));
+                row.add(Spread.number(trial.p99()));
             }
             rows.add(row);
         }
@@ -209,7 +209,7 @@ public final class MessagesSuite {
 
     private void growth() throws Exception {
         List<List<String>> rows = new ArrayList<>();
-        for (int members : GROWING) {
+        for (int members : GROWTH_MEMBER_COUNTS) {
             Growth growth = Growth.of(members, iteration);
             rows.add(List.of(members + " members", Spread.number(growth.micros()), Spread.number(growth.bytes())));
         }
@@ -224,11 +224,11 @@ public final class MessagesSuite {
 
     /** Computes the ratio for each round. */
     private static Spread ratio(
-            Map<Contender, List<Trial>> all, Contender one, Contender other, ToDoubleFunction<Trial> value) {
+            Map<Contender, List<Trial>> all, Contender numerator, Contender denominator, ToDoubleFunction<Trial> value) {
         return Spread.ofPairs(
-                values(Objects.requireNonNull(all.get(one)), value),
-                values(Objects.requireNonNull(all.get(other)), value),
-                (mine, theirs) -> mine / theirs);
+                values(Objects.requireNonNull(all.get(numerator)), value),
+                values(Objects.requireNonNull(all.get(denominator)), value),
+                (value1, value2) -> value1 / value2);
     }
 
     private static List<Double> values(List<Trial> all, ToDoubleFunction<Trial> value) {

@@ -1,6 +1,6 @@
 package io.coordination.benchmarks.messages;
 
-import io.coordination.benchmarks.loopback.Patience;
+import io.coordination.benchmarks.loopback.Await;
 import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.causal.Subscriber;
 import io.coordination.causal.SynchronizerBuilder;
@@ -39,16 +39,16 @@ record Overhead(double perMessage, double perReport) {
             CausalOrder.start(all);
             // Skip the first message of the two publishers, which follows the messages of all other members and lists
             // them
-            int before = members + 2;
-            for (int i = 0; i < before + MESSAGES; i++) {
-                if (i == before) {
+            int warmUpMessages = members + 2;
+            for (int i = 0; i < warmUpMessages + MESSAGES; i++) {
+                if (i == warmUpMessages) {
                     messages.clear();
                     reports.clear();
                 }
                 int publisher = i < members ? i : i % 2;
-                var unused = all.get(publisher).publish(CausalOrder.TOPIC, new byte[PAYLOAD], CausalOrder.PATIENT);
+                var unused = all.get(publisher).publish(CausalOrder.TOPIC, new byte[PAYLOAD], CausalOrder.LONG_WAIT);
                 long expected = (i + 1L) * members;
-                Patience.until(() -> handled.get() == expected, "all members have handled the message");
+                Await.until(() -> handled.get() == expected, "all members have handled the message");
             }
             return new Overhead(messages.mean() - PAYLOAD, reports.mean());
         } finally {
@@ -61,9 +61,9 @@ record Overhead(double perMessage, double perReport) {
         private final AtomicLong count = new AtomicLong();
         private final AtomicLong bytes = new AtomicLong();
 
-        void add(int more) {
+        void add(int size) {
             count.incrementAndGet();
-            bytes.addAndGet(more);
+            bytes.addAndGet(size);
         }
 
         void clear() {

@@ -8,14 +8,14 @@ import java.util.List;
  *
  * @param perSecond the messages received per second by all members together
  * @param median the median time until a message is handled, in microseconds
- * @param worst the 99th percentile of that time
+ * @param p99 the 99th percentile of that time
  */
-record Trial(double perSecond, double median, double worst) {
+record Trial(double perSecond, double median, double p99) {
 
-    private static final double MIDDLE = 0.5;
-    private static final double WORST = 0.99;
+    private static final double MEDIAN = 0.5;
+    private static final double P99 = 0.99;
 
     static Trial of(double perSecond, List<Latencies> latencies) {
-        return new Trial(perSecond, Latencies.micros(latencies, MIDDLE), Latencies.micros(latencies, WORST));
+        return new Trial(perSecond, Latencies.micros(latencies, MEDIAN), Latencies.micros(latencies, P99));
     }
 }

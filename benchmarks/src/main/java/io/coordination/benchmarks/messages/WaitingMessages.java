@@ -16,7 +16,7 @@ public final class WaitingMessages {
     /** The payload size of each message, in bytes. */
     public static final int PAYLOAD = 100;
 
-    private static final long ROOM = 256L << 20;
+    private static final long BUFFER_BYTES = 256L << 20;
 
     private WaitingMessages() {}
 
@@ -28,16 +28,16 @@ public final class WaitingMessages {
         CountDownLatch measured = new CountDownLatch(1);
         List<CrossInstanceSynchronizer> members = new ArrayList<>();
         try (Links links = Links.listed(2)) {
-            MessageSettings room = MessageSettings.defaults()
+            MessageSettings settings = MessageSettings.defaults()
                     .withWindow(2 * count)
-                    .withUnhandledBytes(ROOM)
-                    .withBufferedBytes(ROOM);
-            for (Links.End end : links.ends()) {
+                    .withUnhandledBytes(BUFFER_BYTES)
+                    .withBufferedBytes(BUFFER_BYTES);
+            for (Links.Endpoint end : links.endpoints()) {
                 members.add(new SynchronizerBuilder(end.self(), CausalOrder.BYTES)
                         .channel(end.channel())
                         .timeSource(end.time())
                         .scheduler(end.timer())
-                        .settings(room)
+                        .settings(settings)
                         .build());
             }
             CrossInstanceSynchronizer sender = members.get(0);
@@ -64,12 +64,12 @@ public final class WaitingMessages {
 
     private static void publish(CrossInstanceSynchronizer sender, int count) {
         for (int i = 0; i < count; i++) {
-            var unused = sender.publish(CausalOrder.TOPIC, new byte[PAYLOAD], CausalOrder.PATIENT);
+            var unused = sender.publish(CausalOrder.TOPIC, new byte[PAYLOAD], CausalOrder.LONG_WAIT);
         }
     }
 
     private static void awaitAll(CrossInstanceSynchronizer sender, Guarantee guarantee) {
-        sender.publish(CausalOrder.TOPIC, new byte[0], CausalOrder.PATIENT.withGuarantee(guarantee))
+        sender.publish(CausalOrder.TOPIC, new byte[0], CausalOrder.LONG_WAIT.withGuarantee(guarantee))
                 .toCompletableFuture()
                 .join();
     }

@@ -17,17 +17,17 @@ final class Backlog {
     static final List<Integer> QUEUED = List.of(0, 1_000, 100_000, 1_000_000);
 
     /** The number of operations that are timed at each queue length. */
-    private static final int PROBE = 1_000;
+    private static final int SAMPLE_SIZE = 1_000;
 
-    private static final int MOST = 1_000_000 + PROBE;
+    private static final int TOTAL = 1_000_000 + SAMPLE_SIZE;
     private static final int WARM_UP = 2;
     private static final int PASSES = 5;
 
     private static final Priority[] PRIORITIES = Priority.values();
 
     private final CountDownLatch drained = new CountDownLatch(1);
-    private final long[] leftAt = new long[MOST / PROBE + 1];
-    private int left = MOST;
+    private final long[] dequeuedAt = new long[TOTAL / SAMPLE_SIZE + 1];
+    private int remaining = TOTAL;
 
     private Backlog() {}
 
@@ -36,13 +36,13 @@ final class Backlog {
 
     /** The only argument is whether to measure the baseline. Prints the median of several passes. */
     public static void main(String[] arguments) throws InterruptedException {
-        boolean limit = Boolean.parseBoolean(arguments[0]);
+        boolean isBaseline = Boolean.parseBoolean(arguments[0]);
         Map<Integer, List<Cost>> all = new TreeMap<>();
         for (int pass = 0; pass < WARM_UP + PASSES; pass++) {
-            try (PriorityQueueing queue = limit ? new PriorityPool(2 * MOST) : Operations.withMeters(2 * MOST)) {
+            try (PriorityQueueing queue = isBaseline ? new PriorityPool(2 * TOTAL) : Operations.withMeters(2 * TOTAL)) {
                 Map<Integer, Cost> costs = new Backlog().measure(queue);
                 if (pass >= WARM_UP) {
-                    costs.forEach((queued, cost) -> all.computeIfAbsent(queued, first -> new ArrayList<>())
+                    costs.forEach((queued, cost) -> all.computeIfAbsent(queued, key -> new ArrayList<>())
                             .add(cost));
                 }
             }
@@ -74,9 +74,9 @@ final class Backlog {
         for (int queued : QUEUED) {
             submit(queue, submitted, queued);
             long start = System.nanoTime();
-            submit(queue, queued, queued + PROBE);
-            submitting.put(queued, (double) (System.nanoTime() - start) / PROBE);
-            submitted = queued + PROBE;
+            submit(queue, queued, queued + SAMPLE_SIZE);
+            submitting.put(queued, (double) (System.nanoTime() - start) / SAMPLE_SIZE);
+            submitted = queued + SAMPLE_SIZE;
         }
         gate.open();
         drained.await();
@@ -95,17 +95,17 @@ final class Backlog {
 
     /** Runs sequentially, so no lock is needed. The very first call only starts the clock. */
     private boolean take() {
-        if (left % PROBE == 0) {
-            leftAt[left / PROBE] = System.nanoTime();
+        if (remaining % SAMPLE_SIZE == 0) {
+            dequeuedAt[remaining / SAMPLE_SIZE] = System.nanoTime();
         }
-        if (--left == 0) {
-            leftAt[0] = System.nanoTime();
+        if (--remaining == 0) {
+            dequeuedAt[0] = System.nanoTime();
             drained.countDown();
         }
         return true;
     }
 
     private double taking(int queued) {
-        return (double) (leftAt[queued / PROBE] - leftAt[queued / PROBE + 1]) / PROBE;
+        return (double) (dequeuedAt[queued / SAMPLE_SIZE] - dequeuedAt[queued / SAMPLE_SIZE + 1]) / SAMPLE_SIZE;
     }
 }

@@ -54,13 +54,13 @@ final class BacklogTables {
     private void table(Page page, String heading, ToDoubleFunction<Cost> value) {
         List<List<String>> rows = new ArrayList<>();
         for (int queued : Backlog.QUEUED) {
-            List<Double> limit = values(pool, queued, value);
-            List<Double> own = values(operations, queued, value);
+            List<Double> baseline = values(pool, queued, value);
+            List<Double> measured = values(operations, queued, value);
             rows.add(List.of(
                     String.format(Locale.ROOT, "%,d queued", queued),
-                    Spread.of(limit).inWords(),
-                    Spread.of(own).inWords(),
-                    Spread.ofPairs(own, limit, (mine, theirs) -> mine / theirs).inWords()));
+                    Spread.of(baseline).format(),
+                    Spread.of(measured).format(),
+                    Spread.ofPairs(measured, baseline, (value1, value2) -> value1 / value2).format()));
         }
         page.table(heading, List.of("", "pool (reference)", "**operations**", "relative to the reference"), rows);
     }
@@ -71,8 +71,8 @@ final class BacklogTables {
                 .toList();
     }
 
-    private static Map<Integer, Cost> run(boolean limit) throws IOException, InterruptedException {
+    private static Map<Integer, Cost> run(boolean baseline) throws IOException, InterruptedException {
         return Backlog.read(
-                Jvm.run(System.getProperty("java.class.path"), HEAP, Backlog.class, Boolean.toString(limit)));
+                Jvm.run(System.getProperty("java.class.path"), HEAP, Backlog.class, Boolean.toString(baseline)));
     }
 }

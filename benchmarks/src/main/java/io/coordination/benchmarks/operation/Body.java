@@ -17,8 +17,8 @@ public enum Body implements Supplier<Integer> {
         @Override
         public Integer get() {
             long end = System.nanoTime() + MILLISECOND;
-            for (long left = MILLISECOND; left > 0; left = end - System.nanoTime()) {
-                LockSupport.parkNanos(this, left);
+            for (long remaining = MILLISECOND; remaining > 0; remaining = end - System.nanoTime()) {
+                LockSupport.parkNanos(this, remaining);
             }
             return 1;
         }

@@ -58,11 +58,11 @@ enum Edges {
     record Cost(double submitting, double running, double bytes) {
 
         /** Returns the cost per dependency, beyond the cost of operations without dependencies. */
-        Cost perEdge(Cost without) {
+        Cost perEdge(Cost baseline) {
             return new Cost(
-                    (submitting - without.submitting) / COUNT,
-                    (running - without.running) / COUNT,
-                    (bytes - without.bytes) / COUNT);
+                    (submitting - baseline.submitting) / COUNT,
+                    (running - baseline.running) / COUNT,
+                    (bytes - baseline.bytes) / COUNT);
         }
 
         /** Returns the cost per operation. */

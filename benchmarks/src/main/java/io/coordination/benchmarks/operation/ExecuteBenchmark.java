@@ -22,7 +22,7 @@ import org.openjdk.jmh.annotations.TearDown;
 public class ExecuteBenchmark {
 
     /** On two cores, 64 threads may wait a long time, and the benchmark must not fail with a timeout. */
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration WAIT_TIMEOUT = Duration.ofMinutes(5);
 
     private static final int CAPACITY = 1024;
 
@@ -34,11 +34,11 @@ public class ExecuteBenchmark {
             "benchmark",
             BulkheadConfig.custom()
                     .maxConcurrentCalls(1)
-                    .maxWaitDuration(PATIENCE)
+                    .maxWaitDuration(WAIT_TIMEOUT)
                     .fairCallHandlingStrategyEnabled(true)
                     .build());
     private final FailsafeExecutor<Object> failsafe = Failsafe.with(
-            dev.failsafe.Bulkhead.builder(1).withMaxWaitTime(PATIENCE).build());
+            dev.failsafe.Bulkhead.builder(1).withMaxWaitTime(WAIT_TIMEOUT).build());
 
     @TearDown
     public void close() {

@@ -1,7 +1,7 @@
 package io.coordination.benchmarks.operation;
 
 import dev.failsafe.Failsafe;
-import io.coordination.benchmarks.report.Compared;
+import io.coordination.benchmarks.report.ComparisonResult;
 import io.coordination.benchmarks.report.Comparison;
 import io.coordination.benchmarks.report.Goals;
 import io.coordination.benchmarks.report.Machine;
@@ -74,7 +74,7 @@ public final class OperationsSuite {
         return page;
     }
 
-    private Compared submitting(String label, Body body, int threads) throws RunnerException {
+    private ComparisonResult submitting(String label, Body body, int threads) throws RunnerException {
         return comparison.addTo(
                 page,
                 SUBMITTING,

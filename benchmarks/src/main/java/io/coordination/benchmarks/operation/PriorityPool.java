@@ -16,18 +16,18 @@ import java.util.function.Supplier;
  */
 final class PriorityPool implements PriorityQueueing {
 
-    private final Semaphore room;
-    private final AtomicLong numbers = new AtomicLong();
+    private final Semaphore freeSlots;
+    private final AtomicLong sequence = new AtomicLong();
     private final ThreadPoolExecutor pool =
             new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new PriorityBlockingQueue<>());
 
     PriorityPool(int capacity) {
-        room = new Semaphore(capacity);
+        freeSlots = new Semaphore(capacity);
     }
 
     @Override
     public Future<?> submit(Priority priority, Supplier<?> body) {
-        if (!room.tryAcquire()) {
+        if (!freeSlots.tryAcquire()) {
             throw new IllegalStateException("The queue is full.");
         }
         Task task = new Task(priority, body);
@@ -43,7 +43,7 @@ final class PriorityPool implements PriorityQueueing {
     private final class Task extends FutureTask<Object> implements Comparable<Task> {
 
         private final Priority priority;
-        private final long number = numbers.getAndIncrement();
+        private final long number = sequence.getAndIncrement();
 
         Task(Priority priority, Supplier<?> body) {
             super(body::get);
@@ -52,7 +52,7 @@ final class PriorityPool implements PriorityQueueing {
 
         @Override
         protected void done() {
-            room.release();
+            freeSlots.release();
         }
 
         @Override

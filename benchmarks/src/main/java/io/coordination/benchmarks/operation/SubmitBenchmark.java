@@ -49,26 +49,26 @@ public class SubmitBenchmark {
 
     @Benchmark
     public void priorityPool(Window window) throws InterruptedException, ExecutionException {
-        window.move(pool, body);
+        window.advance(pool, body);
     }
 
     @Benchmark
     public void operations(Window window) throws InterruptedException, ExecutionException {
-        window.move(metered, body);
+        window.advance(metered, body);
     }
 
     @Benchmark
     public void operationsWithoutMeters(Window window) throws InterruptedException, ExecutionException {
-        window.move(unmetered, body);
+        window.advance(unmetered, body);
     }
 
     @Benchmark
     public void resilience4j(Window window) throws InterruptedException, ExecutionException {
-        window.move(bulkhead, body);
+        window.advance(bulkhead, body);
     }
 
     @Benchmark
     public void failsafe(Window window) throws InterruptedException, ExecutionException {
-        window.move(failsafe, body);
+        window.advance(failsafe, body);
     }
 }

@@ -42,26 +42,26 @@ final class WeightTables {
     private static void edges(Page page, boolean together, String heading) throws InterruptedException {
         Map<Edges, List<Edges.Cost>> all = new EnumMap<>(Edges.class);
         for (int pass = 0; pass < WARM_UP + PASSES; pass++) {
-            Edges.Cost without = Edges.NONE.measure(together);
+            Edges.Cost baseline = Edges.NONE.measure(together);
             for (Edges shape : Edges.values()) {
                 Edges.Cost cost = shape == Edges.NONE
-                        ? without.perOperation()
-                        : shape.measure(together).perEdge(without);
+                        ? baseline.perOperation()
+                        : shape.measure(together).perEdge(baseline);
                 if (pass >= WARM_UP) {
-                    all.computeIfAbsent(shape, first -> new ArrayList<>()).add(cost);
+                    all.computeIfAbsent(shape, key -> new ArrayList<>()).add(cost);
                 }
             }
         }
         List<List<String>> rows = new ArrayList<>();
         all.forEach((shape, costs) -> rows.add(List.of(
                 shape.label() + (shape == Edges.NONE ? ", per operation" : ", per dependency"),
-                words(costs, Edges.Cost::submitting),
-                words(costs, Edges.Cost::running),
-                words(costs, Edges.Cost::bytes))));
+                format(costs, Edges.Cost::submitting),
+                format(costs, Edges.Cost::running),
+                format(costs, Edges.Cost::bytes))));
         page.table(heading, List.of("", "ns to submit", "ns to run", "bytes of heap"), rows);
     }
 
-    private static String words(List<Edges.Cost> costs, ToDoubleFunction<Edges.Cost> value) {
-        return Spread.of(costs.stream().mapToDouble(value).boxed().toList()).inWords();
+    private static String format(List<Edges.Cost> costs, ToDoubleFunction<Edges.Cost> value) {
+        return Spread.of(costs.stream().mapToDouble(value).boxed().toList()).format();
     }
 }

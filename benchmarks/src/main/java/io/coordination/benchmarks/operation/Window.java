@@ -28,7 +28,7 @@ public class Window {
      * Submits one more body and awaits the oldest. The first call of an iteration fills the window. As a result, an
      * iteration runs as many bodies as it counts.
      */
-    void move(WorkerQueue queue, Body body) throws InterruptedException, ExecutionException {
+    void advance(WorkerQueue queue, Body body) throws InterruptedException, ExecutionException {
         while (pending.size() < size) {
             pending.add(queue.submit(body));
         }

@@ -26,7 +26,7 @@ final class Contest implements Closeable {
      * The number of iterations before the first round. A lease takes twice as long until the JIT compiler has warmed
      * up, after about ten seconds.
      */
-    private static final int WARM_UP = 10;
+    private static final int WARM_UP_ITERATIONS = 10;
 
     private final int rounds;
     private final Duration iteration;
@@ -40,30 +40,30 @@ final class Contest implements Closeable {
         for (Contestant contestant : Contestant.values()) {
             Locks locks = contestant.start();
             subjects.put(contestant, locks);
-            List<Client> own = new ArrayList<>();
+            List<Client> contestantClients = new ArrayList<>();
             for (int i = 0; i < CLIENTS; i++) {
-                own.add(locks.client(i % Locks.INSTANCES));
+                contestantClients.add(locks.client(i % Locks.INSTANCES));
             }
-            clients.put(contestant, own);
+            clients.put(contestant, contestantClients);
         }
     }
 
     /** Returns each contestant's trial for each round. */
-    Map<Contestant, List<Trial>> load(int howMany, int names) throws Exception {
-        for (int i = 0; i < WARM_UP; i++) {
+    Map<Contestant, List<Trial>> load(int clientCount, int names) throws Exception {
+        for (int i = 0; i < WARM_UP_ITERATIONS; i++) {
             for (Contestant contestant : subjects.keySet()) {
-                new Load(of(contestant).subList(0, howMany), names).run(iteration);
+                new Load(clientsOf(contestant).subList(0, clientCount), names).run(iteration);
             }
         }
-        Map<Contestant, List<Trial>> all = new LinkedHashMap<>();
+        Map<Contestant, List<Trial>> results = new LinkedHashMap<>();
         for (int round = 0; round < rounds; round++) {
             for (Contestant contestant : subjects.keySet()) {
-                Trial trial = new Load(of(contestant).subList(0, howMany), names).run(iteration.multipliedBy(3));
-                all.computeIfAbsent(contestant, first -> new ArrayList<>()).add(trial);
-                System.out.println(howMany + " clients, " + names + " names: " + contestant + " " + trial);
+                Trial trial = new Load(clientsOf(contestant).subList(0, clientCount), names).run(iteration.multipliedBy(3));
+                results.computeIfAbsent(contestant, key -> new ArrayList<>()).add(trial);
+                System.out.println(clientCount + " clients, " + names + " names: " + contestant + " " + trial);
             }
         }
-        return all;
+        return results;
     }
 
     /**
@@ -71,22 +71,22 @@ final class Contest implements Closeable {
      * a round trip after the same pause.
      */
     Map<Contestant, List<Latencies>> handOver() throws Exception {
-        Map<Contestant, List<Latencies>> all = new LinkedHashMap<>();
+        Map<Contestant, List<Latencies>> results = new LinkedHashMap<>();
         for (int round = 0; round <= rounds; round++) {
             for (Contestant contestant : subjects.keySet()) {
-                List<Client> two = of(contestant).subList(0, 2);
+                List<Client> pair = clientsOf(contestant).subList(0, 2);
                 Latencies latencies = contestant == Contestant.LIMIT
-                        ? HandOver.alone(two.get(0), TURNS)
-                        : new HandOver(two, TURNS).run();
+                        ? HandOver.measureBaseline(pair.get(0), TURNS)
+                        : new HandOver(pair, TURNS).run();
                 if (round > 0) {
-                    all.computeIfAbsent(contestant, first -> new ArrayList<>()).add(latencies);
+                    results.computeIfAbsent(contestant, key -> new ArrayList<>()).add(latencies);
                 }
             }
         }
-        return all;
+        return results;
     }
 
-    private List<Client> of(Contestant contestant) {
+    private List<Client> clientsOf(Contestant contestant) {
         return clients.getOrDefault(contestant, List.of());
     }
 

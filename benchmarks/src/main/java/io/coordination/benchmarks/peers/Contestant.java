@@ -9,14 +9,14 @@ enum Contestant {
     REGISTRY("`RedisLockRegistry`, one Redis", RegistryLocks::new),
     HAZELCAST("Hazelcast `IMap.lock`, three members", HazelcastLocks::new);
 
-    private interface Start {
-        Locks now() throws Exception;
+    private interface Factory {
+        Locks create() throws Exception;
     }
 
     private final String label;
-    private final Start start;
+    private final Factory start;
 
-    Contestant(String label, Start start) {
+    Contestant(String label, Factory start) {
         this.label = label;
         this.start = start;
     }
@@ -26,6 +26,6 @@ enum Contestant {
     }
 
     Locks start() throws Exception {
-        return start.now();
+        return start.create();
     }
 }

@@ -2,8 +2,8 @@ package io.coordination.benchmarks.peers;
 
 import io.coordination.ProcessId;
 import io.coordination.benchmarks.loopback.Loopback;
-import io.coordination.benchmarks.loopback.Patience;
-import io.coordination.benchmarks.loopback.Quiet;
+import io.coordination.benchmarks.loopback.Await;
+import io.coordination.benchmarks.loopback.LogSilencer;
 import io.coordination.benchmarks.loopback.Redis;
 import io.coordination.benchmarks.report.Goals;
 import io.coordination.benchmarks.report.Latencies;
@@ -27,102 +27,102 @@ import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 
 /** Measures how instances discover each other, and how fast they exchange messages through the store. */
 public final class CopiesSuite {
-    private static final int MANY = 50;
-    private static final double GIVE_UP_SECONDS = 60;
+    private static final int LARGE_CLUSTER_SIZE = 50;
+    private static final double TIMEOUT_SECONDS = 60;
     private static final int IDLE_SECONDS = 25;
-    private static final int PER_SECOND = 1_000;
-    private static final int FLOOD = 20_000;
+    private static final int MESSAGES_PER_SECOND = 1_000;
+    private static final int BURST_MESSAGES = 20_000;
 
     private final Goals goals = new Goals();
-    private final List<Copy> copies = new ArrayList<>();
+    private final List<DiscoveredInstance> copies = new ArrayList<>();
     private int started;
 
     public Page run() throws Exception {
-        Quiet.please();
+        LogSilencer.silence();
         Page page = new Page("Identical copies");
         page.paragraph(
                 "All instances run in one JVM, without Spring, each with its own connections to a" + " server on this machine. Each figure comes from one trial, except that the 50" + " instances start three times; the first time, their code is not yet compiled." + " A start that has not finished after 60 s is aborted and counts as 60 s." + " Their 1,225 TLS handshakes share the cores of this machine." + " Messages are 100 bytes long.");
         try (Database postgres = Database.postgres()) {
             new ResourceDatabasePopulator(new ClassPathResource(LockTable.SCRIPT)).execute(postgres.pool());
-            measure("PostgreSQL", self -> Copy.Access.of(postgres, self));
+            measure("PostgreSQL", self -> DiscoveredInstance.StoreAccess.of(postgres, self));
         }
         try (Redis redis = new Redis()) {
-            measure("Redis", self -> Copy.Access.of(redis));
+            measure("Redis", self -> DiscoveredInstance.StoreAccess.of(redis));
         }
         goals.addTo(page);
         return page;
     }
 
-    private void measure(String store, Function<ProcessId, Copy.Access> access) throws InterruptedException {
-        Supplier<Copy> direct = () -> add(access, Loopback.transport(0));
-        three(store + ", direct links: ", direct);
-        three(store + ", through the store: ", () -> add(access, null));
-        many(store + ": ", direct);
+    private void measure(String store, Function<ProcessId, DiscoveredInstance.StoreAccess> access) throws InterruptedException {
+        Supplier<DiscoveredInstance> direct = () -> add(access, Loopback.transport(0));
+        measureThreeInstances(store + ", direct links: ", direct);
+        measureThreeInstances(store + ", through the store: ", () -> add(access, null));
+        measureLargeCluster(store + ": ", direct);
     }
 
-    private Copy add(Function<ProcessId, Copy.Access> access, @Nullable StompTransport direct) {
+    private DiscoveredInstance add(Function<ProcessId, DiscoveredInstance.StoreAccess> access, @Nullable StompTransport direct) {
         ProcessId self = new ProcessId("copy-" + started++, System.currentTimeMillis());
-        Copy copy = new Copy(self, access.apply(self), direct);
+        DiscoveredInstance copy = new DiscoveredInstance(self, access.apply(self), direct);
         copies.add(copy);
         return copy;
     }
 
-    private void three(String setting, Supplier<Copy> next) throws InterruptedException {
+    private void measureThreeInstances(String setting, Supplier<DiscoveredInstance> next) throws InterruptedException {
         next.get().start();
         next.get().start();
         TimeUnit.SECONDS.sleep(3);
-        Copy last = next.get();
+        DiscoveredInstance last = next.get();
         goals.atMost(
                 setting + "seconds from the start of a third instance until all have received its message",
                 2,
-                one(seconds(
+                singleValue(seconds(
                         () -> {
                             last.start();
                             last.publish();
                         },
-                        copy -> copy.heard.sum() == 1)));
+                        copy -> copy.received.sum() == 1)));
         goals.atLeast(
                 setting + "messages per second from one instance to all",
-                PER_SECOND,
-                one(FLOOD
+                MESSAGES_PER_SECOND,
+                singleValue(BURST_MESSAGES
                         / seconds(
-                                () -> IntStream.range(0, FLOOD).forEach(i -> last.publish()),
-                                copy -> copy.heard.sum() == 1 + FLOOD)));
+                                () -> IntStream.range(0, BURST_MESSAGES).forEach(i -> last.publish()),
+                                copy -> copy.received.sum() == 1 + BURST_MESSAGES)));
         copies.forEach(copy -> copy.latencies = new Latencies());
-        seconds(() -> drip(last), copy -> copy.heard.sum() == 1 + FLOOD + 2 * PER_SECOND);
+        seconds(() -> publishAtFixedRate(last), copy -> copy.received.sum() == 1 + BURST_MESSAGES + 2 * MESSAGES_PER_SECOND);
         copies.remove(last);
         goals.atMost(
                 setting + "median latency at 1,000 messages per second, ms",
                 50,
-                one(Latencies.micros(copies.stream().map(copy -> copy.latencies).toList(), 0.5) / 1_000));
+                singleValue(Latencies.micros(copies.stream().map(copy -> copy.latencies).toList(), 0.5) / 1_000));
         goals.atMost(
                 setting + "seconds until a stopped instance is reported as gone",
                 1,
-                one(seconds(last::leave, copy -> copy.members(member -> member.state() != MemberState.GONE) == 1)));
+                singleValue(seconds(last::leave, copy -> copy.members(member -> member.state() != MemberState.GONE) == 1)));
         last.close();
         closeAll();
     }
 
-    private static void drip(Copy from) {
+    private static void publishAtFixedRate(DiscoveredInstance from) {
         long start = System.nanoTime();
-        for (int i = 0; i < 2 * PER_SECOND; i++) {
-            LockSupport.parkNanos(start + TimeUnit.SECONDS.toNanos(i) / PER_SECOND - System.nanoTime());
+        for (int i = 0; i < 2 * MESSAGES_PER_SECOND; i++) {
+            LockSupport.parkNanos(start + TimeUnit.SECONDS.toNanos(i) / MESSAGES_PER_SECOND - System.nanoTime());
             from.publish();
         }
     }
 
-    private void many(String setting, Supplier<Copy> next) throws InterruptedException {
+    private void measureLargeCluster(String setting, Supplier<DiscoveredInstance> next) throws InterruptedException {
         List<Double> times = new ArrayList<>();
-        for (int round = 0; round < 3 && !times.contains(GIVE_UP_SECONDS); round++) {
+        for (int round = 0; round < 3 && !times.contains(TIMEOUT_SECONDS); round++) {
             closeAll();
-            List<Copy> all = Stream.generate(next).limit(MANY).toList();
+            List<DiscoveredInstance> cluster = Stream.generate(next).limit(LARGE_CLUSTER_SIZE).toList();
             try {
                 times.add(seconds(
-                        () -> all.forEach(Copy::start),
+                        () -> cluster.forEach(DiscoveredInstance::start),
                         copy -> copy.members(member -> member.linked() != null && member.detour() == null)
-                                == MANY - 1));
-            } catch (IllegalStateException notInTime) {
-                times.add(GIVE_UP_SECONDS);
+                                == LARGE_CLUSTER_SIZE - 1));
+            } catch (IllegalStateException timedOut) {
+                times.add(TIMEOUT_SECONDS);
             }
         }
         goals.atMost(
@@ -133,26 +133,26 @@ public final class CopiesSuite {
         goals.atMost(
                 setting + "statements per second from 50 idle instances",
                 10,
-                one(copies.stream()
+                singleValue(copies.stream()
                                 .mapToDouble(copy -> copy.statements.doubleValue())
                                 .sum()
                         / IDLE_SECONDS));
         closeAll();
     }
 
-    private double seconds(Runnable action, Predicate<Copy> done) throws InterruptedException {
+    private double seconds(Runnable action, Predicate<DiscoveredInstance> done) throws InterruptedException {
         long start = System.nanoTime();
         action.run();
-        Patience.until(() -> copies.stream().allMatch(done), "all instances are done");
+        Await.until(() -> copies.stream().allMatch(done), "all instances are done");
         return (System.nanoTime() - start) / 1e9;
     }
 
-    private static Spread one(double value) {
+    private static Spread singleValue(double value) {
         return Spread.of(List.of(value));
     }
 
     private void closeAll() {
-        copies.forEach(Copy::close);
+        copies.forEach(DiscoveredInstance::close);
         copies.clear();
     }
 }

@@ -17,86 +17,86 @@ final class CountingTransport implements Transport {
         final AtomicLong messages = new AtomicLong();
     }
 
-    private final Transport inner;
+    private final Transport delegate;
     private final Counts counts;
 
-    CountingTransport(Transport inner, Counts counts) {
-        this.inner = inner;
+    CountingTransport(Transport delegate, Counts counts) {
+        this.delegate = delegate;
         this.counts = counts;
     }
 
     @Override
     public void listen(Acceptor acceptor) {
-        inner.listen(() -> new Ear(acceptor.accept()));
+        delegate.listen(() -> new CountingListener(acceptor.accept()));
     }
 
     @Override
     public void dial(URI address, Pipe.Listener listener) {
-        inner.dial(address, new Ear(listener));
+        delegate.dial(address, new CountingListener(listener));
     }
 
     @Override
     public void close() {
-        inner.close();
+        delegate.close();
     }
 
-    private final class Ear implements Pipe.Listener {
+    private final class CountingListener implements Pipe.Listener {
 
-        private final Pipe.Listener inner;
+        private final Pipe.Listener delegate;
 
-        Ear(Pipe.Listener inner) {
-            this.inner = inner;
+        CountingListener(Pipe.Listener delegate) {
+            this.delegate = delegate;
         }
 
         @Override
         public void opened(Pipe pipe) {
-            inner.opened(new CountedPipe(pipe));
+            delegate.opened(new CountedPipe(pipe));
         }
 
         @Override
         public void received(Frame frame) {
-            inner.received(frame);
+            delegate.received(frame);
         }
 
         @Override
         public void malformed(Cause cause, String reason) {
-            inner.malformed(cause, reason);
+            delegate.malformed(cause, reason);
         }
 
         @Override
         public void closed(String reason) {
-            inner.closed(reason);
+            delegate.closed(reason);
         }
     }
 
     private final class CountedPipe implements Pipe {
 
-        private final Pipe inner;
+        private final Pipe delegate;
 
-        CountedPipe(Pipe inner) {
-            this.inner = inner;
+        CountedPipe(Pipe delegate) {
+            this.delegate = delegate;
         }
 
         @Override
         public void write(List<Frame> frames, Runnable written) {
             counts.frames.addAndGet(frames.size());
             counts.messages.incrementAndGet();
-            inner.write(frames, written);
+            delegate.write(frames, written);
         }
 
         @Override
         public void close() {
-            inner.close();
+            delegate.close();
         }
 
         @Override
         public boolean isMutuallyAuthenticated() {
-            return inner.isMutuallyAuthenticated();
+            return delegate.isMutuallyAuthenticated();
         }
 
         @Override
         public String remote() {
-            return inner.remote();
+            return delegate.remote();
         }
     }
 }

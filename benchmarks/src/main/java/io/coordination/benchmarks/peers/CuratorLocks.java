@@ -51,7 +51,7 @@ final class CuratorLocks implements Locks {
         }
 
         @Override
-        public void take(String name) throws Exception {
+        public void acquire(String name) throws Exception {
             InterProcessMutex mutex =
                     mutexes.computeIfAbsent(name, path -> new InterProcessMutex(instance, "/locks/" + path));
             mutex.acquire();
@@ -59,7 +59,7 @@ final class CuratorLocks implements Locks {
         }
 
         @Override
-        public void giveBack() throws Exception {
+        public void release() throws Exception {
             InterProcessMutex mutex = held;
             if (mutex != null) {
                 mutex.release();

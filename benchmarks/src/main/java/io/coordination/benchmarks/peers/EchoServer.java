@@ -52,7 +52,7 @@ final class EchoServer {
         tomcat.setConnector(connector);
         Context context = tomcat.addContext("", null);
         context.addServletContainerInitializer(new WsSci(), Set.of());
-        Tomcat.addServlet(context, "echo", new Door()).addMapping("/");
+        Tomcat.addServlet(context, "echo", new UpgradeServlet()).addMapping("/");
         tomcat.start();
     }
 
@@ -73,7 +73,7 @@ final class EchoServer {
         }
     }
 
-    private static final class Door extends HttpServlet {
+    private static final class UpgradeServlet extends HttpServlet {
 
         private static final long serialVersionUID = 1L;
 

@@ -2,8 +2,8 @@ package io.coordination.benchmarks.peers;
 
 import io.coordination.benchmarks.loopback.ChildProcess;
 import io.coordination.benchmarks.loopback.Loopback;
-import io.coordination.benchmarks.loopback.Patience;
-import io.coordination.benchmarks.loopback.Quiet;
+import io.coordination.benchmarks.loopback.Await;
+import io.coordination.benchmarks.loopback.LogSilencer;
 import io.coordination.benchmarks.loopback.Redis;
 import io.coordination.benchmarks.report.Goals;
 import io.coordination.benchmarks.report.Latencies;
@@ -44,25 +44,25 @@ public final class FailoverSuite {
     }
 
     public Page run() throws Exception {
-        Quiet.please();
+        LogSilencer.silence();
         Page page = new Page("How long there is no leader");
         page.list(List.of(
-                "Three processes on one machine, one of which leads, with a lease, session or lock of " + LeadingMember.LEASE.toSeconds() + " s. All other settings are the defaults.",
+                "Three processes on one machine, one of which leads, with a lease, session or lock of " + ElectionProcess.LEASE.toSeconds() + " s. All other settings are the defaults.",
                 "Killed: the time from `kill -9` until another process is notified that it leads." + " The lease may have been renewed shortly before or long before the kill.",
                 "Steps down: the time from the call until another process is notified." + " No work is in progress that would have to stop first.",
                 "The former leader is replaced before the next round."));
         double roundTrip = roundTripMillis();
         Map<Contestant, List<Double>> killed = new EnumMap<>(Contestant.class);
         Map<Contestant, List<Double>> steppedDown = new EnumMap<>(Contestant.class);
-        try (ZooKeepers zooKeepers = new ZooKeepers((int) LeadingMember.LEASE.toMillis() / 4);
+        try (ZooKeepers zooKeepers = new ZooKeepers((int) ElectionProcess.LEASE.toMillis() / 4);
                 Redis redis = new Redis()) {
             for (Contestant contestant : Contestant.values()) {
-                String where = switch (contestant) {
+                String address = switch (contestant) {
                     case ELECTION -> ports();
                     case LATCH -> zooKeepers.address();
                     case INITIATOR -> Integer.toString(redis.port());
                 };
-                try (Members members = new Members(contestant, where)) {
+                try (Members members = new Members(contestant, address)) {
                     killed.put(contestant, members.measure(rounds, true));
                     steppedDown.put(contestant, members.measure(rounds, false));
                 }
@@ -73,15 +73,15 @@ public final class FailoverSuite {
         List<List<String>> rows = new ArrayList<>();
         killed.forEach((contestant, times) -> rows.add(List.of(
                 contestant.label,
-                Spread.of(times).inWords(),
-                Spread.of(steppedDown.getOrDefault(contestant, List.of())).inWords())));
+                Spread.of(times).format(),
+                Spread.of(steppedDown.getOrDefault(contestant, List.of())).format())));
         page.table("Milliseconds until another process leads", List.of("", "killed", "steps down"), rows);
         page.paragraph("A bare round trip takes " + Spread.number(roundTrip) + " ms here.");
-        double most = LeadingMember.LEASE.toMillis() + 5 * roundTrip;
+        double limit = ElectionProcess.LEASE.toMillis() + 5 * roundTrip;
         new Goals()
                 .atMost(
                         "ms until another process leads after a kill: the lease plus 5 round trips",
-                        most,
+                        limit,
                         Spread.of(killed.getOrDefault(Contestant.ELECTION, List.of())))
                 .addTo(page);
         return page;
@@ -100,10 +100,10 @@ public final class FailoverSuite {
             Locks.Client client = echo.client(0);
             Latencies latencies = new Latencies();
             for (int i = 0; i < ECHOES; i++) {
-                long began = System.nanoTime();
-                client.take("");
+                long startedAt = System.nanoTime();
+                client.acquire("");
                 if (i >= ECHOES / 2) {
-                    latencies.add(System.nanoTime() - began);
+                    latencies.add(System.nanoTime() - startedAt);
                 }
             }
             return Latencies.micros(List.of(latencies), 0.5) / 1_000;
@@ -114,12 +114,12 @@ public final class FailoverSuite {
     private static final class Members implements AutoCloseable {
 
         private final Contestant contestant;
-        private final String where;
-        private final List<ChildProcess> all = new ArrayList<>();
+        private final String address;
+        private final List<ChildProcess> processes = new ArrayList<>();
 
-        Members(Contestant contestant, String where) throws IOException, InterruptedException {
+        Members(Contestant contestant, String address) throws IOException, InterruptedException {
             this.contestant = contestant;
-            this.where = where;
+            this.address = address;
             // Start them concurrently, because voters that are all new wait for each other.
             List<Thread> starting = new ArrayList<>();
             ChildProcess[] started = new ChildProcess[MEMBERS];
@@ -132,15 +132,15 @@ public final class FailoverSuite {
             for (Thread thread : starting) {
                 thread.join();
             }
-            all.addAll(List.of(started));
+            processes.addAll(List.of(started));
         }
 
         private ChildProcess start(int number, boolean fresh) {
             try {
                 return new ChildProcess(
                         List.of(),
-                        LeadingMember.class,
-                        List.of(contestant.name(), Integer.toString(number), Boolean.toString(fresh), where));
+                        ElectionProcess.class,
+                        List.of(contestant.name(), Integer.toString(number), Boolean.toString(fresh), address));
             } catch (IOException | InterruptedException e) {
                 throw new IllegalStateException("Failed to start a member.", e);
             }
@@ -151,37 +151,37 @@ public final class FailoverSuite {
             long since = Long.MIN_VALUE;
             for (int round = 0; round < rounds; round++) {
                 long last = since;
-                Patience.until(() -> leader().said("LEADS") > last, "a process leads");
+                Await.until(() -> leader().lastPrintedAt("LEADS") > last, "a process leads");
                 // Wait until all processes know the leader, and vary the point within its lease in each round.
                 Thread.sleep(1_500 + 170L * round);
-                ChildProcess leads = leader();
-                int number = all.indexOf(leads);
-                long began = System.nanoTime();
+                ChildProcess currentLeader = leader();
+                int number = processes.indexOf(currentLeader);
+                long startedAt = System.nanoTime();
                 if (kills) {
-                    leads.kill();
+                    currentLeader.kill();
                 } else {
-                    leads.sendLine();
+                    currentLeader.sendLine();
                 }
-                all.remove(leads);
-                Patience.until(() -> leader().said("LEADS") > began, "another process leads");
-                since = began;
-                long end = leader().said("LEADS");
-                millis.add((end - (kills ? began : leads.said("STOPS"))) / NANOS_PER_MILLI);
-                leads.close();
-                all.add(number, start(number, false));
+                processes.remove(currentLeader);
+                Await.until(() -> leader().lastPrintedAt("LEADS") > startedAt, "another process leads");
+                since = startedAt;
+                long end = leader().lastPrintedAt("LEADS");
+                millis.add((end - (kills ? startedAt : currentLeader.lastPrintedAt("STOPS"))) / NANOS_PER_MILLI);
+                currentLeader.close();
+                processes.add(number, start(number, false));
             }
             return millis;
         }
 
         private ChildProcess leader() {
-            return all.stream()
-                    .max(Comparator.comparingLong(member -> member.said("LEADS")))
+            return processes.stream()
+                    .max(Comparator.comparingLong(member -> member.lastPrintedAt("LEADS")))
                     .orElseThrow();
         }
 
         @Override
         public void close() {
-            all.forEach(ChildProcess::close);
+            processes.forEach(ChildProcess::close);
         }
     }
 }

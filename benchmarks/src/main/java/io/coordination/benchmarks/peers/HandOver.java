@@ -19,14 +19,14 @@ final class HandOver {
     /** Long enough for the waiter to start waiting and for all other activity to settle. */
     private static final Duration PAUSE = Duration.ofMillis(5);
 
-    private final List<? extends Client> two;
+    private final List<? extends Client> clients;
     private final int turns;
     private final Latencies latencies = new Latencies();
-    private final List<Semaphore> mayAsk = List.of(new Semaphore(0), new Semaphore(0));
+    private final List<Semaphore> mayAcquire = List.of(new Semaphore(0), new Semaphore(0));
     private volatile long calledAt;
 
-    HandOver(List<? extends Client> two, int turns) {
-        this.two = two;
+    HandOver(List<? extends Client> clients, int turns) {
+        this.clients = clients;
         this.turns = turns;
     }
 
@@ -44,38 +44,38 @@ final class HandOver {
         return latencies;
     }
 
-    private @org.jspecify.annotations.Nullable Void turns(int own) throws Exception {
-        Client client = two.get(own);
-        if (own == 0) {
-            client.take(Contest.NAME);
+    private @org.jspecify.annotations.Nullable Void turns(int index) throws Exception {
+        Client client = clients.get(index);
+        if (index == 0) {
+            client.acquire(Contest.NAME);
         }
         for (int turn = 0; turn < turns; turn++) {
-            if (turn % 2 == own) {
-                mayAsk.get(1 - own).release();
+            if (turn % 2 == index) {
+                mayAcquire.get(1 - index).release();
                 TimeUnit.NANOSECONDS.sleep(PAUSE.toNanos());
                 calledAt = System.nanoTime();
-                client.giveBack();
+                client.release();
             } else {
-                mayAsk.get(own).acquire();
-                client.take(Contest.NAME);
+                mayAcquire.get(index).acquire();
+                client.acquire(Contest.NAME);
                 latencies.add(System.nanoTime() - calledAt);
             }
         }
-        if (turns % 2 == own) {
-            client.giveBack();
+        if (turns % 2 == index) {
+            client.release();
         }
         return null;
     }
 
     /** Measures a single call made after the same pause. */
-    static Latencies alone(Client client, int turns) throws Exception {
+    static Latencies measureBaseline(Client client, int turns) throws Exception {
         Latencies latencies = new Latencies();
         for (int turn = 0; turn < turns; turn++) {
             TimeUnit.NANOSECONDS.sleep(PAUSE.toNanos());
-            long called = System.nanoTime();
-            client.take(Contest.NAME);
-            latencies.add(System.nanoTime() - called);
-            client.giveBack();
+            long startedAt = System.nanoTime();
+            client.acquire(Contest.NAME);
+            latencies.add(System.nanoTime() - startedAt);
+            client.release();
         }
         return latencies;
     }

@@ -6,7 +6,7 @@ import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
 import io.coordination.benchmarks.loopback.Loopback;
-import io.coordination.benchmarks.loopback.Patience;
+import io.coordination.benchmarks.loopback.Await;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +39,7 @@ final class HazelcastLocks implements Locks {
             instances.add(Hazelcast.newHazelcastInstance(config(port, members)));
         }
         for (HazelcastInstance instance : instances) {
-            Patience.until(instance.getPartitionService()::isClusterSafe, "the partitions have moved");
+            Await.until(instance.getPartitionService()::isClusterSafe, "the partitions have moved");
         }
         salt = salt();
     }
@@ -93,13 +93,13 @@ final class HazelcastLocks implements Locks {
         }
 
         @Override
-        public void take(String name) {
+        public void acquire(String name) {
             held = salt + name;
             map.lock(held);
         }
 
         @Override
-        public void giveBack() {
+        public void release() {
             String name = held;
             if (name != null) {
                 map.unlock(name);

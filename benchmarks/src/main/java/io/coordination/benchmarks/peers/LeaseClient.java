@@ -16,12 +16,12 @@ final class LeaseClient implements Locks.Client {
     }
 
     @Override
-    public void take(String name) throws InterruptedException {
-        lease = manager.acquire(Resource.named(name), Voters.PATIENT);
+    public void acquire(String name) throws InterruptedException {
+        lease = manager.acquire(Resource.named(name), Voters.LONG_WAIT_OPTIONS);
     }
 
     @Override
-    public void giveBack() {
+    public void release() {
         Lease held = lease;
         if (held != null) {
             held.close();

@@ -33,44 +33,44 @@ final class Load {
     }
 
     Trial run(Duration length) throws Exception {
-        List<Latencies> taking = new ArrayList<>();
-        List<Latencies> giving = new ArrayList<>();
-        List<Future<?>> ends = new ArrayList<>();
+        List<Latencies> acquireLatencies = new ArrayList<>();
+        List<Latencies> releaseLatencies = new ArrayList<>();
+        List<Future<?>> futures = new ArrayList<>();
         ExecutorService threads = Executors.newFixedThreadPool(clients.size());
         long start = System.nanoTime();
         try {
             for (Client client : clients) {
-                Latencies take = new Latencies();
-                Latencies give = new Latencies();
-                taking.add(take);
-                giving.add(give);
-                ends.add(threads.submit(() -> {
-                    turns(client, start + length.toNanos(), take, give);
+                Latencies acquire = new Latencies();
+                Latencies release = new Latencies();
+                acquireLatencies.add(acquire);
+                releaseLatencies.add(release);
+                futures.add(threads.submit(() -> {
+                    runLoop(client, start + length.toNanos(), acquire, release);
                     return null;
                 }));
             }
-            for (Future<?> end : ends) {
+            for (Future<?> end : futures) {
                 end.get();
             }
         } finally {
             threads.shutdownNow();
         }
-        return Trial.of((System.nanoTime() - start) / NANOS_PER_SECOND, taking, giving);
+        return Trial.of((System.nanoTime() - start) / NANOS_PER_SECOND, acquireLatencies, releaseLatencies);
     }
 
-    private void turns(Client client, long end, Latencies take, Latencies give) throws Exception {
-        long released = System.nanoTime();
+    private void runLoop(Client client, long end, Latencies acquire, Latencies release) throws Exception {
+        long releasedAt = System.nanoTime();
         do {
-            long began = released;
-            client.take(
+            long startedAt = releasedAt;
+            client.acquire(
                     names.length == 1
                             ? names[0]
                             : names[ThreadLocalRandom.current().nextInt(names.length)]);
-            long taken = System.nanoTime();
-            client.giveBack();
-            released = System.nanoTime();
-            take.add(taken - began);
-            give.add(released - taken);
-        } while (released - end < 0);
+            long acquiredAt = System.nanoTime();
+            client.release();
+            releasedAt = System.nanoTime();
+            acquire.add(acquiredAt - startedAt);
+            release.add(releasedAt - acquiredAt);
+        } while (releasedAt - end < 0);
     }
 }

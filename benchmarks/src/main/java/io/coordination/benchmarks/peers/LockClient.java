@@ -16,14 +16,14 @@ final class LockClient implements Locks.Client {
 
     @Override
     @SuppressWarnings("LockNotBeforeTry") // the lock is released in a separate call
-    public void take(String name) {
+    public void acquire(String name) {
         Lock lock = locks.apply(name);
         lock.lock();
         held = lock;
     }
 
     @Override
-    public void giveBack() {
+    public void release() {
         Lock lock = held;
         if (lock != null) {
             lock.unlock();

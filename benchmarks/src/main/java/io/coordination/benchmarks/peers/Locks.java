@@ -14,9 +14,9 @@ interface Locks extends Closeable {
     interface Client {
 
         /** Acquires the lock, waiting as long as necessary. */
-        void take(String name) throws Exception;
+        void acquire(String name) throws Exception;
 
         /** Releases the most recently acquired lock. Must be called on the acquiring thread. */
-        void giveBack() throws Exception;
+        void release() throws Exception;
     }
 }

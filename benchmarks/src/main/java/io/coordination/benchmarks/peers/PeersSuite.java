@@ -1,7 +1,7 @@
 package io.coordination.benchmarks.peers;
 
 import com.hazelcast.core.Hazelcast;
-import io.coordination.benchmarks.loopback.Quiet;
+import io.coordination.benchmarks.loopback.LogSilencer;
 import io.coordination.benchmarks.report.Goals;
 import io.coordination.benchmarks.report.Latencies;
 import io.coordination.benchmarks.report.Machine;
@@ -42,15 +42,15 @@ public final class PeersSuite {
     }
 
     public Page run() throws Exception {
-        Quiet.please();
+        LogSilencer.silence();
         Page page = new Page("Locks between instances");
         page.list(notes());
         try (Contest contest = new Contest(rounds, iteration)) {
-            Map<Contestant, List<Trial>> alone = contest.load(1, 1);
+            Map<Contestant, List<Trial>> uncontended = contest.load(1, 1);
             Map<Contestant, List<Trial>> contended = contest.load(ALL_CLIENTS, 1);
             Map<Contestant, List<Trial>> spread = contest.load(ALL_CLIENTS, MANY_NAMES);
             Map<Contestant, List<Latencies>> handOver = contest.handOver();
-            page.table("One client, one name", COLUMNS, rows(alone));
+            page.table("One client, one name", COLUMNS, rows(uncontended));
             page.table("8 clients of 3 instances, one name", COLUMNS, rows(contended));
             page.table("8 clients of 3 instances, 1,000 names", COLUMNS, rows(spread));
             page.table(
@@ -58,10 +58,10 @@ public final class PeersSuite {
                     List.of("", "µs", "99th percentile", "round trips"),
                     handOverRows(handOver));
             new Goals()
-                    .atMost("acquire, one client, in round trips", 2, takeInRoundTrips(alone, Contestant.LEASE))
-                    .atLeast("of Curator's throughput, one client", 3, against(alone, Contestant.CURATOR))
-                    .atLeast("of Curator's throughput, contended", 5, against(contended, Contestant.CURATOR))
-                    .atLeast("of Redisson's throughput, contended", 1, against(contended, Contestant.REDISSON))
+                    .atMost("acquire, one client, in round trips", 2, acquireInRoundTrips(uncontended, Contestant.LEASE))
+                    .atLeast("of Curator's throughput, one client", 3, throughputRatio(uncontended, Contestant.CURATOR))
+                    .atLeast("of Curator's throughput, contended", 5, throughputRatio(contended, Contestant.CURATOR))
+                    .atLeast("of Redisson's throughput, contended", 1, throughputRatio(contended, Contestant.REDISSON))
                     .atMost("hand-over, in round trips", 2, inRoundTrips(handOver, Contestant.LEASE))
                     .addTo(page);
         }
@@ -70,8 +70,8 @@ public final class PeersSuite {
                 "Heap bytes, summed over all instances",
                 List.of("", "bytes"),
                 List.of(
-                        List.of("a held lease: its holder and three voters", Spread.number(Weights.perLease())),
-                        List.of("a link: both ends", Spread.number(Weights.perLink()))));
+                        List.of("a held lease: its holder and three voters", Spread.number(HeapFootprint.perLease())),
+                        List.of("a link: both ends", Spread.number(HeapFootprint.perLink()))));
         return page;
     }
 
@@ -89,37 +89,37 @@ public final class PeersSuite {
 
     private static List<List<String>> rows(Map<Contestant, List<Trial>> trials) {
         List<List<String>> rows = new ArrayList<>();
-        trials.forEach((contestant, own) -> rows.add(List.of(
+        trials.forEach((contestant, subject) -> rows.add(List.of(
                 contestant.label(),
-                words(own, Trial::perSecond),
-                middle(own, Trial::take),
-                middle(own, Trial::takeAtWorst),
-                middle(own, Trial::giveBack),
-                middle(own, Trial::giveBackAtWorst),
-                takeInRoundTrips(trials, contestant).inWords(),
-                against(trials, contestant).inWords())));
+                formatSpread(subject, Trial::perSecond),
+                formatMedian(subject, Trial::acquireMedian),
+                formatMedian(subject, Trial::acquireP99),
+                formatMedian(subject, Trial::releaseMedian),
+                formatMedian(subject, Trial::releaseP99),
+                acquireInRoundTrips(trials, contestant).format(),
+                throughputRatio(trials, contestant).format())));
         return rows;
     }
 
-    private static List<List<String>> handOverRows(Map<Contestant, List<Latencies>> all) {
+    private static List<List<String>> handOverRows(Map<Contestant, List<Latencies>> results) {
         List<List<String>> rows = new ArrayList<>();
-        all.forEach((contestant, own) -> rows.add(List.of(
+        results.forEach((contestant, subject) -> rows.add(List.of(
                 contestant == Contestant.LIMIT ? "one bare round trip after the same pause" : contestant.label(),
-                words(own, one -> Latencies.micros(List.of(one), 0.5)),
-                middle(own, one -> Latencies.micros(List.of(one), 0.99)),
-                inRoundTrips(all, contestant).inWords())));
+                formatSpread(subject, first -> Latencies.micros(List.of(first), 0.5)),
+                formatMedian(subject, first -> Latencies.micros(List.of(first), 0.99)),
+                inRoundTrips(results, contestant).format())));
         return rows;
     }
 
     private void traffic(Page page) throws Exception {
-        List<Traffic.Sum> sums = new Traffic(iteration.multipliedBy(60)).measure();
+        List<Traffic.Totals> sums = new Traffic(iteration.multipliedBy(60)).measure();
         List<String> labels = List.of(
                 "per minute without any lock",
                 "one client, per lock",
                 "8 clients contending for one name, per lock");
         List<List<String>> rows = new ArrayList<>();
         for (int i = 0; i < sums.size(); i++) {
-            Traffic.Sum sum = sums.get(i);
+            Traffic.Totals sum = sums.get(i);
             rows.add(List.of(
                     labels.get(i),
                     Spread.number(sum.frames()),
@@ -134,36 +134,36 @@ public final class PeersSuite {
                 "Frames and messages are counted where a pipe writes them, and bytes by a relay in" + " front of each port. Idle traffic is subtracted from the per-lock figures.");
     }
 
-    private static Spread takeInRoundTrips(Map<Contestant, List<Trial>> all, Contestant own) {
-        return ratios(all, own, Contestant.LIMIT, Trial::take);
+    private static Spread acquireInRoundTrips(Map<Contestant, List<Trial>> results, Contestant subject) {
+        return ratios(results, subject, Contestant.LIMIT, Trial::acquireMedian);
     }
 
-    private static Spread against(Map<Contestant, List<Trial>> all, Contestant peer) {
-        return ratios(all, Contestant.LEASE, peer, Trial::perSecond);
+    private static Spread throughputRatio(Map<Contestant, List<Trial>> results, Contestant peer) {
+        return ratios(results, Contestant.LEASE, peer, Trial::perSecond);
     }
 
-    private static Spread inRoundTrips(Map<Contestant, List<Latencies>> all, Contestant own) {
-        return ratios(all, own, Contestant.LIMIT, one -> Latencies.micros(List.of(one), 0.5));
+    private static Spread inRoundTrips(Map<Contestant, List<Latencies>> results, Contestant subject) {
+        return ratios(results, subject, Contestant.LIMIT, first -> Latencies.micros(List.of(first), 0.5));
     }
 
     /** Computes the ratio separately for each round. */
     private static <T> Spread ratios(
-            Map<Contestant, List<T>> all, Contestant one, Contestant other, ToDoubleFunction<T> value) {
+            Map<Contestant, List<T>> results, Contestant first, Contestant second, ToDoubleFunction<T> value) {
         return Spread.ofPairs(
-                values(Objects.requireNonNull(all.get(one)), value),
-                values(Objects.requireNonNull(all.get(other)), value),
-                (mine, theirs) -> mine / theirs);
+                values(Objects.requireNonNull(results.get(first)), value),
+                values(Objects.requireNonNull(results.get(second)), value),
+                (numerator, denominator) -> numerator / denominator);
     }
 
-    private static <T> String words(List<T> all, ToDoubleFunction<T> value) {
-        return Spread.of(values(all, value)).inWords();
+    private static <T> String formatSpread(List<T> results, ToDoubleFunction<T> value) {
+        return Spread.of(values(results, value)).format();
     }
 
-    private static <T> String middle(List<T> all, ToDoubleFunction<T> value) {
-        return Spread.number(Spread.of(values(all, value)).median());
+    private static <T> String formatMedian(List<T> results, ToDoubleFunction<T> value) {
+        return Spread.number(Spread.of(values(results, value)).median());
     }
 
-    private static <T> List<Double> values(List<T> all, ToDoubleFunction<T> value) {
-        return all.stream().mapToDouble(value).boxed().toList();
+    private static <T> List<Double> values(List<T> results, ToDoubleFunction<T> value) {
+        return results.stream().mapToDouble(value).boxed().toList();
     }
 }

@@ -58,20 +58,20 @@ final class RawEcho implements Locks {
 
     private static final class EchoClient implements Client, WebSocket.Listener {
 
-        private final ByteBuffer question = ByteBuffer.allocate(BYTES);
-        private volatile CompletableFuture<Integer> answer = new CompletableFuture<>();
-        private int heard;
+        private final ByteBuffer request = ByteBuffer.allocate(BYTES);
+        private volatile CompletableFuture<Integer> response = new CompletableFuture<>();
+        private int receivedBytes;
         private @Nullable WebSocket socket;
 
         @Override
-        public void take(String name) throws Exception {
-            WebSocket open = socket;
-            if (open == null) {
+        public void acquire(String name) throws Exception {
+            WebSocket currentSocket = socket;
+            if (currentSocket == null) {
                 throw new IOException("The client is not connected.");
             }
             CompletableFuture<Integer> awaited = new CompletableFuture<>();
-            answer = awaited;
-            var unused = open.sendBinary(question.duplicate(), true).whenComplete((same, failure) -> {
+            response = awaited;
+            var unused = currentSocket.sendBinary(request.duplicate(), true).whenComplete((result, failure) -> {
                 if (failure != null) {
                     awaited.completeExceptionally(failure);
                 }
@@ -80,28 +80,28 @@ final class RawEcho implements Locks {
         }
 
         @Override
-        public void giveBack() {}
+        public void release() {}
 
         @Override
-        public @Nullable CompletionStage<?> onBinary(WebSocket from, ByteBuffer bytes, boolean last) {
-            heard += bytes.remaining();
-            if (heard >= BYTES) {
-                heard = 0;
-                answer.complete(BYTES);
+        public @Nullable CompletionStage<?> onBinary(WebSocket webSocket, ByteBuffer bytes, boolean last) {
+            receivedBytes += bytes.remaining();
+            if (receivedBytes >= BYTES) {
+                receivedBytes = 0;
+                response.complete(BYTES);
             }
-            from.request(1);
+            webSocket.request(1);
             return null;
         }
 
         @Override
-        public @Nullable CompletionStage<?> onClose(WebSocket from, int status, String reason) {
-            answer.completeExceptionally(new IOException("Closed with " + status + ": " + reason));
+        public @Nullable CompletionStage<?> onClose(WebSocket webSocket, int status, String reason) {
+            response.completeExceptionally(new IOException("Closed with " + status + ": " + reason));
             return null;
         }
 
         @Override
-        public void onError(WebSocket from, Throwable failure) {
-            answer.completeExceptionally(failure);
+        public void onError(WebSocket webSocket, Throwable failure) {
+            response.completeExceptionally(failure);
         }
     }
 }

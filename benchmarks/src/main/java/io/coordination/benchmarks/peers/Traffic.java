@@ -18,14 +18,14 @@ final class Traffic {
      * @param messages the number of WebSocket messages
      * @param bytes the number of bytes sent over TCP
      */
-    record Sum(double frames, double messages, double bytes) {
+    record Totals(double frames, double messages, double bytes) {
 
-        Sum minus(Sum other) {
-            return new Sum(frames - other.frames, messages - other.messages, bytes - other.bytes);
+        Totals minus(Totals other) {
+            return new Totals(frames - other.frames, messages - other.messages, bytes - other.bytes);
         }
 
-        Sum times(double factor) {
-            return new Sum(frames * factor, messages * factor, bytes * factor);
+        Totals times(double factor) {
+            return new Totals(frames * factor, messages * factor, bytes * factor);
         }
     }
 
@@ -42,36 +42,36 @@ final class Traffic {
      * Returns the traffic for one idle minute, for one acquisition and release by a single client, and for one
      * acquisition and release while eight clients contend for the same name.
      */
-    List<Sum> measure() throws Exception {
-        Voters voters = new Voters(inner -> new CountingTransport(inner, counts), port -> Relay.before(port, bytes));
+    List<Totals> measure() throws Exception {
+        Voters voters = new Voters(inner -> new CountingTransport(inner, counts), port -> CountingRelay.inFrontOf(port, bytes));
         try {
             TimeUnit.SECONDS.sleep(1);
             long start = System.nanoTime();
-            Sum before = now();
+            Totals before = snapshot();
             TimeUnit.NANOSECONDS.sleep(length.toNanos());
-            Sum idle = now().minus(before).times(NANOS_PER_MINUTE / (System.nanoTime() - start));
+            Totals idle = snapshot().minus(before).times(NANOS_PER_MINUTE / (System.nanoTime() - start));
             return List.of(idle, perOperation(voters, 1, idle), perOperation(voters, 8, idle));
         } finally {
             voters.close();
         }
     }
 
-    private Sum perOperation(Voters voters, int howMany, Sum idle) throws Exception {
+    private Totals perOperation(Voters voters, int clientCount, Totals idle) throws Exception {
         List<Client> clients = new ArrayList<>();
-        for (int i = 0; i < howMany; i++) {
+        for (int i = 0; i < clientCount; i++) {
             clients.add(voters.client(i % Locks.INSTANCES));
         }
         Load load = new Load(clients, 1);
         load.run(Duration.ofMillis(200));
         long start = System.nanoTime();
-        Sum before = now();
+        Totals before = snapshot();
         Trial trial = load.run(length.dividedBy(10));
         double minutes = (System.nanoTime() - start) / NANOS_PER_MINUTE;
-        Sum all = now().minus(before).minus(idle.times(minutes));
-        return all.times(1 / (trial.perSecond() * minutes * 60));
+        Totals net = snapshot().minus(before).minus(idle.times(minutes));
+        return net.times(1 / (trial.perSecond() * minutes * 60));
     }
 
-    private Sum now() throws IOException {
-        return new Sum(counts.frames.get(), counts.messages.get(), bytes.get());
+    private Totals snapshot() throws IOException {
+        return new Totals(counts.frames.get(), counts.messages.get(), bytes.get());
     }
 }

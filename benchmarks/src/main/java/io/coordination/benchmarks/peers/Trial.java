@@ -8,18 +8,18 @@ import java.util.List;
  *
  * @param perSecond the number of locks acquired and released per second
  */
-record Trial(double perSecond, double take, double takeAtWorst, double giveBack, double giveBackAtWorst) {
+record Trial(double perSecond, double acquireMedian, double acquireP99, double releaseMedian, double releaseP99) {
 
-    private static final double MIDDLE = 0.5;
-    private static final double WORST = 0.99;
+    private static final double MEDIAN = 0.5;
+    private static final double P99 = 0.99;
 
-    static Trial of(double seconds, List<Latencies> taking, List<Latencies> giving) {
-        int operations = taking.stream().mapToInt(Latencies::count).sum();
+    static Trial of(double seconds, List<Latencies> acquireLatencies, List<Latencies> releaseLatencies) {
+        int operations = acquireLatencies.stream().mapToInt(Latencies::count).sum();
         return new Trial(
                 operations / seconds,
-                Latencies.micros(taking, MIDDLE),
-                Latencies.micros(taking, WORST),
-                Latencies.micros(giving, MIDDLE),
-                Latencies.micros(giving, WORST));
+                Latencies.micros(acquireLatencies, MEDIAN),
+                Latencies.micros(acquireLatencies, P99),
+                Latencies.micros(releaseLatencies, MEDIAN),
+                Latencies.micros(releaseLatencies, P99));
     }
 }

@@ -2,7 +2,7 @@ package io.coordination.benchmarks.peers;
 
 import io.coordination.ProcessId;
 import io.coordination.benchmarks.loopback.Loopback;
-import io.coordination.benchmarks.loopback.Patience;
+import io.coordination.benchmarks.loopback.Await;
 import io.coordination.channel.PeerChannel;
 import io.coordination.channel.PeerChannelBuilder;
 import io.coordination.channel.Transport;
@@ -33,7 +33,7 @@ import java.util.function.UnaryOperator;
 final class Voters implements Locks {
 
     /** A benchmark that measures waiting must not time out. */
-    static final LockOptions PATIENT =
+    static final LockOptions LONG_WAIT_OPTIONS =
             LockOptions.defaults().withWaitAtMost(Duration.ofMinutes(5)).withLease(Duration.ofSeconds(10));
 
     private static final Duration GRANT = Duration.ofSeconds(10);
@@ -53,26 +53,26 @@ final class Voters implements Locks {
     }
 
     /**
-     * @param around wraps each transport
-     * @param dialedAt maps an instance's listening port to the port that other instances dial
+     * @param decorator wraps each transport
+     * @param advertisedPort maps an instance's listening port to the port that other instances dial
      */
-    Voters(UnaryOperator<Transport> around, IntUnaryOperator dialedAt) throws IOException, InterruptedException {
+    Voters(UnaryOperator<Transport> decorator, IntUnaryOperator advertisedPort) throws IOException, InterruptedException {
         Map<String, URI> members = new TreeMap<>();
         Map<String, Integer> ports = new TreeMap<>();
         for (int i = 0; i < INSTANCES; i++) {
             int port = Loopback.freePort();
             ports.put("node-" + i, port);
-            members.put("node-" + i, Loopback.address(dialedAt.applyAsInt(port)));
+            members.put("node-" + i, Loopback.address(advertisedPort.applyAsInt(port)));
         }
         SystemTimeSource time = new SystemTimeSource();
         PeerGroup group = new PeerGroup(List.copyOf(members.keySet()), GRANT, Duration.ofSeconds(1), false);
-        ports.forEach((node, port) -> nodes.add(node(node, port, members, group, time, around, true)));
+        ports.forEach((node, port) -> nodes.add(node(node, port, members, group, time, decorator, true)));
         for (Node node : nodes) {
             node.channel.start();
             node.store.start();
         }
         for (Node node : nodes) {
-            Patience.until(() -> node.store.state() == PeerState.READY, "the voter is ready");
+            Await.until(() -> node.store.state() == PeerState.READY, "the voter is ready");
         }
     }
 
@@ -83,12 +83,12 @@ final class Voters implements Locks {
             Map<String, URI> members,
             PeerGroup group,
             SystemTimeSource time,
-            UnaryOperator<Transport> around,
+            UnaryOperator<Transport> decorator,
             boolean fresh) {
         ProcessId self = new ProcessId(name, System.currentTimeMillis());
         SystemScheduler timer = new SystemScheduler(time);
         HybridClock clock = new HybridClock();
-        PeerChannel channel = new PeerChannelBuilder(self, around.apply(Loopback.transport(port)), time, timer)
+        PeerChannel channel = new PeerChannelBuilder(self, decorator.apply(Loopback.transport(port)), time, timer)
                 .members(members)
                 .group(Long.toHexString(group.fingerprint()))
                 .secret(Loopback.SECRET)

@@ -13,7 +13,7 @@ final class Crashes {
 
     private static final int GOAL_SECONDS = 15;
     private static final int DEFAULT_CONCURRENCY = 1;
-    private static final int USUAL_CONCURRENCY = 32;
+    private static final int TYPICAL_CONCURRENCY = 32;
 
     /** The time between two renewals of the default lease. */
     private static final long RENEWAL_MILLIS = 1_000;
@@ -45,11 +45,11 @@ final class Crashes {
         List<List<String>> rows = new ArrayList<>();
         for (Victim.Method method : Victim.Method.values()) {
             Spread seconds = Spread.of(method == Victim.Method.WITH_LOCK ? withLock : withoutLock);
-            rows.add(List.of(method.label, seconds.inWords()));
+            rows.add(List.of(method.label, seconds.format()));
             goals.atMost(
                     title + ", " + method.label + ": slowest round, s",
                     GOAL_SECONDS,
-                    Spread.of(List.of(seconds.greatest())));
+                    Spread.of(List.of(seconds.max())));
         }
         page.table(title, List.of("", "seconds"), rows);
         page.paragraph(
@@ -75,8 +75,8 @@ final class Crashes {
                         "repeated rollbacks"),
                 List.of(
                         backlog(1_000, DEFAULT_CONCURRENCY),
-                        backlog(1_000, USUAL_CONCURRENCY),
-                        backlog(10_000, USUAL_CONCURRENCY)));
+                        backlog(1_000, TYPICAL_CONCURRENCY),
+                        backlog(10_000, TYPICAL_CONCURRENCY)));
         page.paragraph(
                 "A process opens asynchronous operations that commit a sale and never complete. Then it is killed. Each rollback inserts a refund in a transaction, and both times end at the last of those commits. The survivor has the default settings, except for `coordination.operations.concurrency`. Each row is measured once. The run fails unless each sale has a refund.");
     }

@@ -19,13 +19,13 @@ class OpenSales {
 
     @AtomicOperation(name = "open", rollback = "refund", durable = true, timeout = "10m")
     public CompletionStage<Receipt> open(Order order) {
-        return sellWithoutEnd(order);
+        return sellWithoutCompleting(order);
     }
 
     @AtomicOperation(name = "open-with-lock", rollback = "refund", durable = true, timeout = "10m")
     @WithLock(name = "order", key = "#order.id")
     public CompletionStage<Receipt> openWithLock(Order order) {
-        return sellWithoutEnd(order);
+        return sellWithoutCompleting(order);
     }
 
     @Transactional
@@ -34,7 +34,7 @@ class OpenSales {
         ledger.refund(order);
     }
 
-    private CompletionStage<Receipt> sellWithoutEnd(Order order) {
+    private CompletionStage<Receipt> sellWithoutCompleting(Order order) {
         Receipt unused = ledger.sell(order);
         return new CompletableFuture<>();
     }

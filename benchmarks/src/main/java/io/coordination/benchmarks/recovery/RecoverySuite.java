@@ -2,7 +2,7 @@ package io.coordination.benchmarks.recovery;
 
 import com.github.kagkarlsson.scheduler.Scheduler;
 import dev.dbos.transact.DBOS;
-import io.coordination.benchmarks.loopback.Quiet;
+import io.coordination.benchmarks.loopback.LogSilencer;
 import io.coordination.benchmarks.report.Goals;
 import io.coordination.benchmarks.report.Machine;
 import io.coordination.benchmarks.report.Page;
@@ -59,7 +59,7 @@ public final class RecoverySuite {
     }
 
     public Page run() throws Exception {
-        Quiet.please();
+        LogSilencer.silence();
         describe();
         try (Servers servers = new Servers()) {
             measureRates(new Throughput(servers, schedule, page, goals));

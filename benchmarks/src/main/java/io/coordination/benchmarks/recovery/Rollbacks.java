@@ -1,7 +1,7 @@
 package io.coordination.benchmarks.recovery;
 
 import io.coordination.benchmarks.listeners.AfterCommit;
-import io.coordination.benchmarks.loopback.Patience;
+import io.coordination.benchmarks.loopback.Await;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -31,7 +31,7 @@ final class Rollbacks {
     Times await(int orders) throws InterruptedException {
         for (int seen = commits.size(); seen < orders; seen = commits.size()) {
             int before = seen;
-            Patience.until(
+            Await.until(
                     () -> commits.size() > before, "more than " + before + " of " + orders + " orders are refunded");
         }
         Times times = new Times(range(begins).getMin(), range(commits).getMax(), calls.getAndSet(0));

@@ -1,7 +1,7 @@
 package io.coordination.benchmarks.recovery;
 
 import com.zaxxer.hikari.HikariDataSource;
-import io.coordination.benchmarks.loopback.Patience;
+import io.coordination.benchmarks.loopback.Await;
 import io.coordination.benchmarks.stores.Instance;
 import io.coordination.benchmarks.stores.Load;
 import io.coordination.benchmarks.stores.Servers;
@@ -57,7 +57,7 @@ final class Shop implements AutoCloseable {
     }
 
     private static void awaitFull(HikariDataSource pool) throws InterruptedException {
-        Patience.until(
+        Await.until(
                 () -> pool.getHikariPoolMXBean().getTotalConnections() == pool.getMaximumPoolSize(),
                 "the pool has opened its connections");
     }

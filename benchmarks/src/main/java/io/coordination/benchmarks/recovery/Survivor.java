@@ -23,15 +23,15 @@ final class Survivor implements AutoCloseable {
     private final Ledger ledger;
     private @Nullable ChildProcess victim;
     private long refunded;
-    private int open;
-    private long killed;
+    private int openOperations;
+    private long killedAt;
 
     Survivor(Servers servers, String database, int concurrency) throws IOException {
         properties = new ArrayList<>(servers.properties(Store.POSTGRESQL, Servers.DELAY, database));
         properties.add("spring.application.name=" + database);
-        List<String> own = new ArrayList<>(properties);
-        own.add(CONCURRENCY + concurrency);
-        instance = Victim.start(own);
+        List<String> survivorProperties = new ArrayList<>(properties);
+        survivorProperties.add(CONCURRENCY + concurrency);
+        instance = Victim.start(survivorProperties);
         ledger = instance.bean(Ledger.class);
         ledger.create(1);
     }
@@ -46,23 +46,23 @@ final class Survivor implements AutoCloseable {
         arguments.add("coordination.node-id=victim-" + refunded);
         // The victim's speed is not measured, and this option shortens its startup
         victim = new ChildProcess(List.of("-XX:TieredStopAtLevel=1"), Victim.class, arguments);
-        open = operations;
-        ledger.verifySales(refunded, open);
+        openOperations = operations;
+        ledger.verifySales(refunded, openOperations);
     }
 
     void killVictim() throws InterruptedException {
         // The operations of a live process must not be undone
         ledger.verifyRefunds(refunded);
-        killed = System.nanoTime();
+        killedAt = System.nanoTime();
         Objects.requireNonNull(victim).kill();
     }
 
     Recovery awaitRecovery() throws InterruptedException {
-        Rollbacks.Times times = instance.bean(Rollbacks.class).await(open);
-        refunded += open;
+        Rollbacks.Times times = instance.bean(Rollbacks.class).await(openOperations);
+        refunded += openOperations;
         ledger.verifyRefunds(refunded);
         return new Recovery(
-                (times.firstBegin() - killed) / 1e9, (times.lastCommit() - killed) / 1e9, times.calls() - open);
+                (times.firstBegin() - killedAt) / 1e9, (times.lastCommit() - killedAt) / 1e9, times.calls() - openOperations);
     }
 
     @Override

@@ -22,7 +22,7 @@ import java.util.Set;
 final class Throughput {
 
     /** The JIT compiler is considered idle when it runs for less than this fraction of a trial. */
-    private static final double QUIET = 0.1;
+    private static final double IDLE_COMPILER_FRACTION = 0.1;
 
     private static final int MAXIMUM_WARM_UP_TRIALS = 15;
 
@@ -72,7 +72,7 @@ final class Throughput {
         for (int trial = 0; trial < MAXIMUM_WARM_UP_TRIALS; trial++) {
             long before = compiler.getTotalCompilationTime();
             Shop.Result unused = shop.run(contender, bodies.get(trial % bodies.size()), Shop.MAXIMUM_THREADS, length);
-            if (compiler.getTotalCompilationTime() - before < QUIET * length.toMillis()) {
+            if (compiler.getTotalCompilationTime() - before < IDLE_COMPILER_FRACTION * length.toMillis()) {
                 return;
             }
         }
@@ -95,22 +95,22 @@ final class Throughput {
         List<List<String>> rows = new ArrayList<>();
         trials.forEach((contender, rounds) -> {
             List<String> row = new ArrayList<>(rounds.labelRateAndLatencies(contender.label));
-            row.add(Trials.ratio(trials, contender, Contender.PLAIN).inWords());
+            row.add(Trials.ratio(trials, contender, Contender.PLAIN).format());
             row.add(Spread.number(
                     Spread.of(Objects.requireNonNull(commits.get(contender))).median()));
             rows.add(row);
         });
         page.table(title, COLUMNS, rows);
-        contenders.stream().filter(Contender::isOurs).forEach(ours -> addGoals(title, ours, trials, threads));
+        contenders.stream().filter(Contender::isOurs).forEach(contender -> addGoals(title, contender, trials, threads));
     }
 
-    private void addGoals(String title, Contender ours, Map<Contender, Trials> trials, int threads) {
-        String prefix = title + ", " + ours.label.replace("**", "") + ": ratio to ";
+    private void addGoals(String title, Contender contender, Map<Contender, Trials> trials, int threads) {
+        String prefix = title + ", " + contender.label.replace("**", "") + ": ratio to ";
         for (Contender other : trials.keySet()) {
             if (other.isPeer()) {
-                goals.atLeast(prefix + other.label, 1, Trials.ratio(trials, ours, other));
+                goals.atLeast(prefix + other.label, 1, Trials.ratio(trials, contender, other));
             } else if (other == Contender.PLAIN && threads > 1) {
-                goals.atLeast(prefix + other.label, 0.7, Trials.ratio(trials, ours, other));
+                goals.atLeast(prefix + other.label, 0.7, Trials.ratio(trials, contender, other));
             }
         }
     }

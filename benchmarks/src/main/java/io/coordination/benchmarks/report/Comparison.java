@@ -29,14 +29,14 @@ public final class Comparison {
     }
 
     /** Returns the time of the current code divided by the time with the given product jars. */
-    public Spread timesThatOf(String jars, Subject subject, Setting setting) throws RunnerException {
-        return rounds.timesThatOf(jars, subject, setting);
+    public Spread timeRatioTo(String jars, Subject subject, Setting setting) throws RunnerException {
+        return rounds.timeRatioTo(jars, subject, setting);
     }
 
     /** Measures the subjects and adds the table to a page. */
-    public Compared addTo(Page page, List<Subject> subjects, Setting setting) throws RunnerException {
-        Compared compared = new Compared(subjects, rounds.measure(subjects, setting));
-        page.table(setting.label(), Compared.COLUMNS, compared.rows());
-        return compared;
+    public ComparisonResult addTo(Page page, List<Subject> subjects, Setting setting) throws RunnerException {
+        ComparisonResult result = new ComparisonResult(subjects, rounds.measure(subjects, setting));
+        page.table(setting.label(), ComparisonResult.COLUMNS, result.rows());
+        return result;
     }
 }

@@ -8,20 +8,20 @@ public final class Goals {
 
     private final List<List<String>> rows = new ArrayList<>();
 
-    public Goals atMost(String what, double goal, Spread measured) {
-        return add(what, "≤ " + Spread.number(goal), measured, measured.median() <= goal);
+    public Goals atMost(String description, double goal, Spread measured) {
+        return add(description, "≤ " + Spread.number(goal), measured, measured.median() <= goal);
     }
 
-    public Goals atLeast(String what, double goal, Spread measured) {
-        return add(what, "≥ " + Spread.number(goal), measured, measured.median() >= goal);
+    public Goals atLeast(String description, double goal, Spread measured) {
+        return add(description, "≥ " + Spread.number(goal), measured, measured.median() >= goal);
     }
 
     public void addTo(Page page) {
         page.table("Goals", List.of("", "goal", "measured", ""), rows);
     }
 
-    private Goals add(String what, String goal, Spread measured, boolean met) {
-        rows.add(List.of(what, goal, measured.inWords(), met ? "met" : "missed"));
+    private Goals add(String description, String goal, Spread measured, boolean met) {
+        rows.add(List.of(description, goal, measured.format(), met ? "met" : "missed"));
         return this;
     }
 }

@@ -20,9 +20,9 @@ public final class Heap {
     }
 
     /** Returns the heap growth, measured while the given object is still reachable. */
-    public static long grownSince(long before, Object keptUntilNow) {
+    public static long grownSince(long before, Object retained) {
         long grown = used() - before;
-        if (keptUntilNow.hashCode() == 0) {
+        if (retained.hashCode() == 0) {
             System.out.println("The object was read to keep it from being garbage collected.");
         }
         return grown;

@@ -12,11 +12,11 @@ public final class Latencies {
     private long[] nanos = new long[1 << 8];
     private int count;
 
-    public void add(long one) {
+    public void add(long latencyNanos) {
         if (count == nanos.length) {
             nanos = Arrays.copyOf(nanos, 2 * count);
         }
-        nanos[count++] = one;
+        nanos[count++] = latencyNanos;
     }
 
     public int count() {
@@ -28,8 +28,8 @@ public final class Latencies {
     }
 
     /** Returns the given quantile of the combined latencies, in microseconds. */
-    public static double micros(List<Latencies> parts, double share) {
+    public static double micros(List<Latencies> parts, double quantile) {
         long[] sorted = parts.stream().flatMapToLong(Latencies::all).sorted().toArray();
-        return sorted[(int) Math.min(sorted.length - 1L, Math.round(share * sorted.length))] / NANOS_PER_MICRO;
+        return sorted[(int) Math.min(sorted.length - 1L, Math.round(quantile * sorted.length))] / NANOS_PER_MICRO;
     }
 }

@@ -15,7 +15,7 @@ public final class Machine {
 
     private Machine() {}
 
-    static String inWords() {
+    static String describe() {
         return Runtime.getRuntime().availableProcessors() + " cores of " + processor() + ", "
                 + System.getProperty("os.name") + ", "
                 + System.getProperty("java.vm.name") + " " + System.getProperty("java.vm.version") + ". Spring Boot "
@@ -30,7 +30,7 @@ public final class Machine {
                     .map(line -> line.substring(line.indexOf(':') + 1).strip())
                     .findFirst()
                     .orElse(System.getProperty("os.arch"));
-        } catch (IOException elsewhere) {
+        } catch (IOException notLinux) {
             return System.getProperty("os.arch");
         }
     }

@@ -15,14 +15,14 @@ public final class Page {
 
     public Page(String title) {
         text.append("# ").append(title).append("\n\n");
-        text.append(Machine.inWords())
+        text.append(Machine.describe())
                 .append(" Measured on ")
                 .append(LocalDate.now(ZoneOffset.UTC))
                 .append(".\n");
     }
 
-    public void paragraph(String words) {
-        text.append('\n').append(words).append('\n');
+    public void paragraph(String content) {
+        text.append('\n').append(content).append('\n');
     }
 
     public void list(List<String> items) {

@@ -26,7 +26,7 @@ final class Rounds {
     /**
      * Multithreaded code takes longer to get compiled: after five iterations, two threads were still ten times slower.
      */
-    private static final int WARM_UP = 10;
+    private static final int WARM_UP_ITERATIONS = 10;
 
     private static final String CLASS_PATH = "java.class.path";
 
@@ -39,38 +39,38 @@ final class Rounds {
     }
 
     /** Returns the measurements for each subject, in nanoseconds and bytes per operation. */
-    Map<Subject, Measured> measure(List<Subject> subjects, Setting setting) throws RunnerException {
-        Map<Subject, Measured> all = new HashMap<>();
+    Map<Subject, Measurements> measure(List<Subject> subjects, Setting setting) throws RunnerException {
+        Map<Subject, Measurements> results = new HashMap<>();
         for (int round = 0; round < rounds; round++) {
             for (Subject subject : subjects) {
                 RunResult result = fork(subject, setting);
                 double nanos = result.getPrimaryResult().getScore() / setting.threads();
                 Result<?> bytes =
                         Objects.requireNonNull(result.getSecondaryResults().get("gc.alloc.rate.norm"));
-                Measured measured = all.computeIfAbsent(subject, first -> new Measured());
+                Measurements measured = results.computeIfAbsent(subject, key -> new Measurements());
                 measured.nanos.add(nanos);
                 measured.bytes.add(bytes.getScore());
                 System.out.printf(
                         "%s, round %d: %s %s ns%n", setting.label(), round + 1, subject.label(), Spread.number(nanos));
             }
         }
-        return all;
+        return results;
     }
 
     /** Returns the time of the current code divided by the time with the given jars first on the class path. */
-    Spread timesThatOf(String jars, Subject subject, Setting setting) throws RunnerException {
+    Spread timeRatioTo(String jars, Subject subject, Setting setting) throws RunnerException {
         List<Double> ratios = new ArrayList<>();
         // JMH uses this property as the class path of its forks
-        String own = System.getProperty(CLASS_PATH);
+        String originalClassPath = System.getProperty(CLASS_PATH);
         for (int round = 0; round < rounds; round++) {
-            double today = fork(subject, setting).getPrimaryResult().getScore();
-            System.setProperty(CLASS_PATH, jars + File.pathSeparator + own);
+            double current = fork(subject, setting).getPrimaryResult().getScore();
+            System.setProperty(CLASS_PATH, jars + File.pathSeparator + originalClassPath);
             try {
                 double other = fork(subject, setting).getPrimaryResult().getScore();
-                System.out.printf("%s, round %d: %.0f ns versus %.0f ns%n", subject.label(), round + 1, today, other);
-                ratios.add(today / other);
+                System.out.printf("%s, round %d: %.0f ns versus %.0f ns%n", subject.label(), round + 1, current, other);
+                ratios.add(current / other);
             } finally {
-                System.setProperty(CLASS_PATH, own);
+                System.setProperty(CLASS_PATH, originalClassPath);
             }
         }
         return Spread.of(ratios);
@@ -80,7 +80,7 @@ final class Rounds {
         ChainedOptionsBuilder options = new OptionsBuilder()
                 .include(subject.benchmark().getName().replace(".", "\\.") + "\\." + subject.method() + "$")
                 .forks(1)
-                .warmupIterations(WARM_UP)
+                .warmupIterations(WARM_UP_ITERATIONS)
                 .warmupTime(iteration)
                 .measurementIterations(5)
                 .measurementTime(iteration)
@@ -99,7 +99,7 @@ final class Rounds {
         return results.iterator().next();
     }
 
-    static final class Measured {
+    static final class Measurements {
         final List<Double> nanos = new ArrayList<>();
         final List<Double> bytes = new ArrayList<>();
     }

@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.function.DoubleBinaryOperator;
 
 /** The minimum, median and maximum of several measurements. */
-public record Spread(double least, double median, double greatest) {
+public record Spread(double min, double median, double max) {
 
     /** Returns the spread of the given values, which must not be empty. */
     public static Spread of(Collection<Double> values) {
@@ -23,24 +23,24 @@ public record Spread(double least, double median, double greatest) {
      * Returns the spread of an operator applied to the two values of each round, since those were measured back to
      * back.
      */
-    public static Spread ofPairs(List<Double> ones, List<Double> others, DoubleBinaryOperator operator) {
-        List<Double> all = new ArrayList<>();
-        for (int round = 0; round < ones.size(); round++) {
-            all.add(operator.applyAsDouble(ones.get(round), others.get(round)));
+    public static Spread ofPairs(List<Double> firstValues, List<Double> secondValues, DoubleBinaryOperator operator) {
+        List<Double> combined = new ArrayList<>();
+        for (int round = 0; round < firstValues.size(); round++) {
+            combined.add(operator.applyAsDouble(firstValues.get(round), secondValues.get(round)));
         }
-        return of(all);
+        return of(combined);
     }
 
     /** Formats the median, followed by the range in parentheses. */
-    public String inWords() {
-        return least == greatest
+    public String format() {
+        return min == max
                 ? number(median)
-                : number(median) + " (" + number(least) + " to " + number(greatest) + ")";
+                : number(median) + " (" + number(min) + " to " + number(max) + ")";
     }
 
     /** Formats a number with a precision that suits its magnitude. */
     public static String number(double value) {
-        double size = Math.abs(value);
-        return String.format(Locale.ROOT, size < 10 ? "%.2f" : size < 100 ? "%.1f" : "%,.0f", value);
+        double magnitude = Math.abs(value);
+        return String.format(Locale.ROOT, magnitude < 10 ? "%.2f" : magnitude < 100 ? "%.1f" : "%,.0f", value);
     }
 }

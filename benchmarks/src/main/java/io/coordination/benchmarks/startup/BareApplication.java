@@ -10,7 +10,7 @@ import org.springframework.context.annotation.Bean;
 public class BareApplication {
 
     public static void main(String[] args) {
-        Started.run(BareApplication.class);
+        StartupResult.run(BareApplication.class);
     }
 
     @Bean

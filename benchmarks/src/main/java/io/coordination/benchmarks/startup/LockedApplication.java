@@ -14,7 +14,7 @@ import org.springframework.context.annotation.Bean;
 public class LockedApplication {
 
     public static void main(String[] args) {
-        Started.run(LockedApplication.class);
+        StartupResult.run(LockedApplication.class);
     }
 
     @Bean

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 /** Starts an application alternately with and without the starter, each time in a new JVM. */
 public final class StartUp {
 
-    private static final String PEERS =
+    private static final String OTHER_LIBRARIES =
             "lock4j|shedlock|modulith|db-scheduler|spring-integration|jmh|tomcat|curator|zookeeper|redisson|redis|lettuce"
                     + "|hazelcast|resilience4j|failsafe|netty|guava|spring-data|rxjava|kryo|cache-api"
                     + "|spring-boot-(jdbc|sql|transaction|persistence|data)";
@@ -23,8 +23,8 @@ public final class StartUp {
 
     /** Measures the given number of pairs of starts. */
     public static Page measure(int pairs) throws IOException, InterruptedException {
-        List<Started> without = new ArrayList<>();
-        List<Started> with = new ArrayList<>();
+        List<StartupResult> without = new ArrayList<>();
+        List<StartupResult> with = new ArrayList<>();
         start(BareApplication.class);
         start(LockedApplication.class);
         for (int i = 0; i < pairs; i++) {
@@ -38,8 +38,8 @@ public final class StartUp {
             cpu.add(with.get(i).cpuMillis() - without.get(i).cpuMillis());
         }
         TreeSet<String> threads = new TreeSet<>();
-        with.forEach(one -> threads.addAll(one.threads()));
-        without.forEach(one -> threads.removeAll(one.threads()));
+        with.forEach(result -> threads.addAll(result.threads()));
+        without.forEach(result -> threads.removeAll(result.threads()));
         Page page = new Page("Startup overhead of the starter");
         page.paragraph(
                 "An application with Actuator, one bean and no web server." + " With the starter, two methods of the bean are locked." + " The time is measured from the start of the JVM until the application is ready, in " + pairs + " alternating pairs.");
@@ -51,22 +51,22 @@ public final class StartUp {
                         row("with the starter", with),
                         List.of(
                                 "**difference within a pair**",
-                                Spread.of(wall).inWords(),
-                                Spread.of(cpu).inWords())));
+                                Spread.of(wall).format(),
+                                Spread.of(cpu).format())));
         page.paragraph("Threads that only the application with the starter has: "
                 + (threads.isEmpty() ? "none" : threads) + ".");
         return page;
     }
 
-    private static List<String> row(String label, List<Started> all) {
+    private static List<String> row(String label, List<StartupResult> results) {
         return List.of(
                 label,
-                Spread.of(all.stream().map(Started::millis).toList()).inWords(),
-                Spread.of(all.stream().map(Started::cpuMillis).toList()).inWords());
+                Spread.of(results.stream().map(StartupResult::millis).toList()).format(),
+                Spread.of(results.stream().map(StartupResult::cpuMillis).toList()).format());
     }
 
-    private static Started start(Class<?> application) throws IOException, InterruptedException {
-        return Started.read(Jvm.run(classPath(application == LockedApplication.class), List.of(), application));
+    private static StartupResult start(Class<?> application) throws IOException, InterruptedException {
+        return StartupResult.read(Jvm.run(classPath(application == LockedApplication.class), List.of(), application));
     }
 
     /**
@@ -74,7 +74,7 @@ public final class StartUp {
      */
     private static String classPath(boolean starter) {
         return Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator, -1))
-                .filter(entry -> !entry.matches(".*(" + PEERS + ").*"))
+                .filter(entry -> !entry.matches(".*(" + OTHER_LIBRARIES + ").*"))
                 .filter(entry -> starter || !entry.matches(".*coordination-(core|spring-boot-starter).*"))
                 .collect(Collectors.joining(File.pathSeparator));
     }

@@ -22,15 +22,15 @@ final class Door {
 
     private static final StateDefinition<State, Event> DEFINITION = StateDefinition.<State, Event>named("door")
             .initial(State.CLOSED)
-            .transition(State.CLOSED, State.OPENED, way -> way.on(Event.OPEN))
-            .transition(State.OPENED, State.CLOSED, way -> way.on(Event.CLOSE))
+            .transition(State.CLOSED, State.OPENED, transition -> transition.on(Event.OPEN))
+            .transition(State.OPENED, State.CLOSED, transition -> transition.on(Event.CLOSE))
             .build();
 
     private static final StateMachineConfig<State, Event> CONFIG = config();
 
     private Door() {}
 
-    static AtomicStateManager<State, Event> ours(StateManagers managers) {
+    static AtomicStateManager<State, Event> stateManager(StateManagers managers) {
         return managers.start(DEFINITION);
     }
 

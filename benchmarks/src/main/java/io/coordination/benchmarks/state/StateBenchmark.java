@@ -25,7 +25,7 @@ public class StateBenchmark {
     private final ReentrantLock lock = new ReentrantLock(true);
     private final StateMachine<Door.State, Event> stateless = Door.stateless();
     private final StateManagers managers = StateManagers.create();
-    private final AtomicStateManager<Door.State, Event> ours = Door.ours(managers);
+    private final AtomicStateManager<Door.State, Event> manager = Door.stateManager(managers);
     private final org.springframework.statemachine.StateMachine<Door.State, Event> spring;
 
     public StateBenchmark() {
@@ -54,8 +54,8 @@ public class StateBenchmark {
 
     @Benchmark
     public Object stateManager() throws InterruptedException {
-        ours.fire(Event.OPEN).orThrow();
-        return ours.fire(Event.CLOSE).orThrow();
+        manager.fire(Event.OPEN).orThrow();
+        return manager.fire(Event.CLOSE).orThrow();
     }
 
     @Benchmark

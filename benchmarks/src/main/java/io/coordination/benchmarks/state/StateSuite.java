@@ -1,7 +1,7 @@
 package io.coordination.benchmarks.state;
 
 import com.github.oxo42.stateless4j.StateMachine;
-import io.coordination.benchmarks.report.Compared;
+import io.coordination.benchmarks.report.ComparisonResult;
 import io.coordination.benchmarks.report.Comparison;
 import io.coordination.benchmarks.report.Goals;
 import io.coordination.benchmarks.report.Heap;
@@ -25,7 +25,7 @@ public final class StateSuite {
             "statelessUnderLock",
             "stateless4j under a fair lock (reference)",
             "statelessUnderLock");
-    private static final Subject OURS =
+    private static final Subject STATE_MANAGER =
             new Subject(StateBenchmark.class, "stateManager", "**`AtomicStateManager`**", "statelessUnderLock");
     private static final Subject SPRING =
             new Subject(StateBenchmark.class, "springStatemachine", "Spring Statemachine", "statelessUnderLock");
@@ -48,36 +48,36 @@ public final class StateSuite {
                 "Heap bytes for each unused state machine",
                 List.of("", "bytes"),
                 List.of(
-                        List.of(STATELESS.label(), weight(10_000, Door::stateless)),
-                        List.of(OURS.label(), weight(10_000, ours())),
-                        List.of(SPRING.label(), weight(500, Door::spring))));
+                        List.of(STATELESS.label(), bytesPerInstance(10_000, Door::stateless)),
+                        List.of(STATE_MANAGER.label(), bytesPerInstance(10_000, stateManagerFactory())),
+                        List.of(SPRING.label(), bytesPerInstance(500, Door::spring))));
         return page;
     }
 
-    private static Callable<Object> ours() {
+    private static Callable<Object> stateManagerFactory() {
         StateManagers managers = StateManagers.create();
-        return () -> Door.ours(managers);
+        return () -> Door.stateManager(managers);
     }
 
     private void measure(Page page) throws RunnerException {
-        Compared compared =
-                comparison.addTo(page, List.of(STATELESS, OURS, SPRING), new Setting("One thread", 1, Map.of()));
+        ComparisonResult result =
+                comparison.addTo(page, List.of(STATELESS, STATE_MANAGER, SPRING), new Setting("One thread", 1, Map.of()));
         new Goals()
-                .atLeast("Throughput: ratio to stateless4j under a lock", 0.8, compared.throughput(OURS))
+                .atLeast("Throughput: ratio to stateless4j under a lock", 0.8, result.throughput(STATE_MANAGER))
                 .atMost(
                         "The same ratio for Spring Statemachine: at most a twentieth of ours",
-                        compared.throughput(OURS).median() / 20,
-                        compared.throughput(SPRING))
+                        result.throughput(STATE_MANAGER).median() / 20,
+                        result.throughput(SPRING))
                 .addTo(page);
     }
 
-    private static String weight(int count, Callable<?> make) throws Exception {
-        List<Object> all = new ArrayList<>(count);
-        make.call();
+    private static String bytesPerInstance(int count, Callable<?> factory) throws Exception {
+        List<Object> instances = new ArrayList<>(count);
+        factory.call();
         long before = Heap.used();
         for (int i = 0; i < count; i++) {
-            all.add(make.call());
+            instances.add(factory.call());
         }
-        return Spread.number((double) Heap.grownSince(before, all) / count);
+        return Spread.number((double) Heap.grownSince(before, instances) / count);
     }
 }

@@ -29,7 +29,7 @@ final class DelayingRelay implements Closeable {
 
     /** An empty chunk marks the end of the stream. */
     @SuppressWarnings("ArrayRecordComponent") // Never compared or shared
-    private record Piece(byte[] bytes, long dueNanos) {}
+    private record Chunk(byte[] bytes, long dueNanos) {}
 
     private interface Transfer {
         void run() throws IOException, InterruptedException;
@@ -62,10 +62,10 @@ final class DelayingRelay implements Closeable {
         try (Socket server = new Socket(InetAddress.getLoopbackAddress(), serverPort)) {
             client.setTcpNoDelay(true);
             server.setTcpNoDelay(true);
-            BlockingQueue<Piece> answers = new LinkedBlockingQueue<>();
+            BlockingQueue<Chunk> responses = new LinkedBlockingQueue<>();
             start(() -> forward(client.getInputStream(), server.getOutputStream()), server);
-            start(() -> receive(server, answers), server);
-            deliver(answers, client);
+            start(() -> receive(server, responses), server);
+            deliver(responses, client);
         }
     }
 
@@ -87,27 +87,27 @@ final class DelayingRelay implements Closeable {
                 BUFFER_BYTES));
     }
 
-    private void receive(Socket server, BlockingQueue<Piece> answers) throws IOException {
+    private void receive(Socket server, BlockingQueue<Chunk> responses) throws IOException {
         byte[] buffer = new byte[BUFFER_BYTES];
         try {
             InputStream in = server.getInputStream();
             for (int length = in.read(buffer); length > 0; length = in.read(buffer)) {
-                answers.add(new Piece(Arrays.copyOf(buffer, length), System.nanoTime() + delayNanos));
+                responses.add(new Chunk(Arrays.copyOf(buffer, length), System.nanoTime() + delayNanos));
             }
         } finally {
-            answers.add(new Piece(new byte[0], System.nanoTime()));
+            responses.add(new Chunk(new byte[0], System.nanoTime()));
         }
     }
 
-    private static void deliver(BlockingQueue<Piece> answers, Socket client) throws IOException, InterruptedException {
+    private static void deliver(BlockingQueue<Chunk> responses, Socket client) throws IOException, InterruptedException {
         OutputStream out = new BufferedOutputStream(client.getOutputStream(), BUFFER_BYTES);
-        for (Piece piece = answers.take(); piece.bytes().length > 0; piece = answers.take()) {
-            for (long left = nanosUntilDue(piece); left > 0; left = nanosUntilDue(piece)) {
-                LockSupport.parkNanos(left);
+        for (Chunk chunk = responses.take(); chunk.bytes().length > 0; chunk = responses.take()) {
+            for (long remaining = nanosUntilDue(chunk); remaining > 0; remaining = nanosUntilDue(chunk)) {
+                LockSupport.parkNanos(remaining);
             }
-            out.write(piece.bytes());
+            out.write(chunk.bytes());
             // Chunks that are due at the same time share one system call
-            Piece next = answers.peek();
+            Chunk next = responses.peek();
             if (next == null || nanosUntilDue(next) > 0) {
                 out.flush();
             }
@@ -115,8 +115,8 @@ final class DelayingRelay implements Closeable {
         out.flush();
     }
 
-    private static long nanosUntilDue(Piece piece) {
-        return piece.dueNanos() - System.nanoTime();
+    private static long nanosUntilDue(Chunk chunk) {
+        return chunk.dueNanos() - System.nanoTime();
     }
 
     /** Closes the socket when the transfer ends, which also ends the other threads of its connection. */

@@ -44,14 +44,14 @@ final class HandOverCost implements Measurement {
                 "Instances contending for one lock, Redis",
                 List.of("", "scripts for each hand-over"),
                 List.of(
-                        List.of(FEW + " instances", Spread.of(few).inWords()),
-                        List.of(MANY + " instances", Spread.of(many).inWords())));
+                        List.of(FEW + " instances", Spread.of(few).format()),
+                        List.of(MANY + " instances", Spread.of(many).format())));
         page.paragraph(
                 "Each instance has one thread, which holds the lock for " + HOLD.toMillis() + " ms and immediately requests it again. Each grant counts as a hand-over." + " The scripts are counted by `INFO commandstats`.");
         goals.atMost(
                 "Scripts for each hand-over: ratio of " + MANY + " instances to " + FEW,
                 2,
-                Spread.ofPairs(many, few, (ofMany, ofFew) -> ofMany / ofFew));
+                Spread.ofPairs(many, few, (manyScripts, fewScripts) -> manyScripts / fewScripts));
     }
 
     /**
@@ -60,19 +60,19 @@ final class HandOverCost implements Measurement {
     private List<Double> scriptsPerHandOver(int count) throws Exception {
         List<String> properties = servers.properties(Store.REDIS, Servers.DELAY);
         try (Instances instances = new Instances()) {
-            List<Instance> all = Stream.generate(() -> instances.start(properties))
+            List<Instance> started = Stream.generate(() -> instances.start(properties))
                     .limit(count)
                     .toList();
             Load load = new Load(count, thread -> {
-                DistributedLockManager locks = all.get(thread).locks();
+                DistributedLockManager locks = started.get(thread).locks();
                 return () -> locks.run(LOCK, LockOptions.defaults(), lease -> Thread.sleep(HOLD.toMillis()));
             });
             schedule.warmUp(load, WARM_UP);
             List<Double> values = new ArrayList<>();
             for (int round = 1; round <= schedule.rounds(); round++) {
-                long before = scriptCalls(all.get(0));
+                long before = scriptCalls(started.get(0));
                 Trial trial = load.run(schedule.iteration().multipliedBy(ITERATIONS));
-                long scripts = scriptCalls(all.get(0)) - before;
+                long scripts = scriptCalls(started.get(0)) - before;
                 System.out.println(count + " instances, round " + round + ": " + trial + ", " + scripts + " scripts");
                 values.add((double) scripts / trial.succeeded());
             }

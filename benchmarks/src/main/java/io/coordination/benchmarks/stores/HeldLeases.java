@@ -53,17 +53,17 @@ final class HeldLeases implements Measurement {
             System.out.println("Held leases, " + store.label() + ": " + result);
             rows.add(List.of(
                     store.label(),
-                    whole(result.granted()),
+                    formatCount(result.granted()),
                     Spread.number(result.secondsToAcquire()),
-                    whole(result.lost())));
+                    formatCount(result.lost())));
             double missing = count - result.granted() + result.lost();
             goals.atMost("Held leases, " + store.label() + ": lost or not granted", 0, Spread.of(List.of(missing)));
         }
         page.table(
-                "One instance holds " + whole(count) + " leases",
+                "One instance holds " + formatCount(count) + " leases",
                 List.of("", "granted", "seconds to acquire", "lost"),
                 rows);
-        page.paragraph("The instance requests " + whole(CHUNK) + " leases at a time, and stops if one is refused. It then holds all of them for " + Spread.number(hold.toMillis() / 1e3) + " s. Each lease lasts " + Spread.number(options.lease().toMillis() / 1e3) + " s without a renewal. This is measured once.");
+        page.paragraph("The instance requests " + formatCount(CHUNK) + " leases at a time, and stops if one is refused. It then holds all of them for " + Spread.number(hold.toMillis() / 1e3) + " s. Each lease lasts " + Spread.number(options.lease().toMillis() / 1e3) + " s without a renewal. This is measured once.");
     }
 
     private Result measure(Store store) throws Exception {
@@ -103,7 +103,7 @@ final class HeldLeases implements Measurement {
         return leases;
     }
 
-    private static String whole(long number) {
+    private static String formatCount(long number) {
         return String.format(Locale.ROOT, "%,d", number);
     }
 }

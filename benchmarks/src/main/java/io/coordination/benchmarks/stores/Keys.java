@@ -30,7 +30,7 @@ enum Keys {
         return new Load(threads, thread -> {
             Locker locker = lockers.get(thread % lockers.size());
             Supplier<String> keys = keysOf(thread);
-            return () -> locker.takeAndRelease(keys.get());
+            return () -> locker.acquireAndRelease(keys.get());
         });
     }
 
@@ -38,9 +38,9 @@ enum Keys {
         return switch (this) {
             case NEW -> () -> "new-" + NEXT_NEW.incrementAndGet();
             case REUSED -> {
-                List<String> own = reusedBy(thread);
+                List<String> threadKeys = reusedBy(thread);
                 AtomicInteger calls = new AtomicInteger();
-                yield () -> own.get(calls.getAndIncrement() % own.size());
+                yield () -> threadKeys.get(calls.getAndIncrement() % threadKeys.size());
             }
             case HOT -> () -> "hot";
         };

@@ -37,8 +37,8 @@ enum Library {
         return stores.contains(store);
     }
 
-    boolean supports(Keys wanted) {
-        return keys.contains(wanted);
+    boolean supports(Keys keyPattern) {
+        return keys.contains(keyPattern);
     }
 
     Locker lockerIn(Instance instance) {

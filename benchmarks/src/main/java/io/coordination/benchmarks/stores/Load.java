@@ -20,8 +20,8 @@ public final class Load {
     private final List<Call> calls;
 
     /** @param callFactory creates the call for a zero-based thread number */
-    public Load(int threads, IntFunction<Call> callOfThread) {
-        this.calls = IntStream.range(0, threads).mapToObj(callOfThread).toList();
+    public Load(int threads, IntFunction<Call> callFactory) {
+        this.calls = IntStream.range(0, threads).mapToObj(callFactory).toList();
     }
 
     /** Each thread makes at least one call. The trial lasts until the last call has returned. */
@@ -29,9 +29,9 @@ public final class Load {
         Run run = new Run(calls.size(), length);
         List<Latencies> latencies = new ArrayList<>();
         for (Call call : calls) {
-            Latencies own = new Latencies();
-            latencies.add(own);
-            Thread thread = new Thread(() -> run.repeat(call, own), "load");
+            Latencies threadLatencies = new Latencies();
+            latencies.add(threadLatencies);
+            Thread thread = new Thread(() -> run.repeat(call, threadLatencies), "load");
             thread.setDaemon(true);
             thread.start();
         }

@@ -8,7 +8,7 @@ import io.coordination.lock.Resource;
 interface Locker {
 
     /** Waits for the lock and releases it immediately. */
-    void takeAndRelease(String key) throws Exception;
+    void acquireAndRelease(String key) throws Exception;
 
     /** The locks of the starter, with default options. */
     static Locker leases(Instance instance) {

@@ -1,6 +1,6 @@
 package io.coordination.benchmarks.stores;
 
-import io.coordination.benchmarks.loopback.Quiet;
+import io.coordination.benchmarks.loopback.LogSilencer;
 import io.coordination.benchmarks.report.Goals;
 import io.coordination.benchmarks.report.Machine;
 import io.coordination.benchmarks.report.Page;
@@ -61,7 +61,7 @@ public final class PermitsSuite {
     }
 
     public Page run() throws Exception {
-        Quiet.please();
+        LogSilencer.silence();
         Page page = new Page("Permits");
         page.list(List.of(
                 "The servers and instances are those of [stores](stores.md): each response takes " + Servers.DELAY.toMillis() + " ms, and the databases flush each commit.",

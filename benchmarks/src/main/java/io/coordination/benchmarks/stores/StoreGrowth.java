@@ -32,7 +32,7 @@ public final class StoreGrowth {
                 Instances instances = new Instances()) {
             Instance instance = instances.start(properties(servers, Store.POSTGRESQL, NO_LINKS));
             Locker locker = Locker.leases(instance);
-            locker.takeAndRelease("first");
+            locker.acquireAndRelease("first");
             JdbcTemplate jdbc = instance.bean(JdbcTemplate.class);
             // A flush would hide the cost of the table's size
             jdbc.execute("alter system set fsync = off");
@@ -68,8 +68,8 @@ public final class StoreGrowth {
         }
     }
 
-    private static List<String> properties(Servers servers, Store store, String... more) throws IOException {
-        return Stream.concat(servers.properties(store, Duration.ZERO).stream(), Stream.of(more))
+    private static List<String> properties(Servers servers, Store store, String... extraProperties) throws IOException {
+        return Stream.concat(servers.properties(store, Duration.ZERO).stream(), Stream.of(extraProperties))
                 .toList();
     }
 
@@ -77,7 +77,7 @@ public final class StoreGrowth {
         Load load = new Load(
                 lockers.size(),
                 thread -> () -> lockers.get(thread)
-                        .takeAndRelease("name-" + ThreadLocalRandom.current().nextInt(names)));
+                        .acquireAndRelease("name-" + ThreadLocalRandom.current().nextInt(names)));
         Trial unused = load.run(LENGTH);
         return 1e6 / load.run(LENGTH).perSecond();
     }

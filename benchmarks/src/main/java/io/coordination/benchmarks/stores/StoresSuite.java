@@ -1,6 +1,6 @@
 package io.coordination.benchmarks.stores;
 
-import io.coordination.benchmarks.loopback.Quiet;
+import io.coordination.benchmarks.loopback.LogSilencer;
 import io.coordination.benchmarks.report.Goals;
 import io.coordination.benchmarks.report.Page;
 import java.time.Duration;
@@ -19,7 +19,7 @@ public final class StoresSuite {
     }
 
     public Page run() throws Exception {
-        Quiet.please();
+        LogSilencer.silence();
         Page page = new Page("Locks in a database and in Redis");
         page.list(List.of(
                 "The servers run on this machine, without replicas." + " A TCP relay delays each response by " + Servers.DELAY.toMillis() + " ms.",

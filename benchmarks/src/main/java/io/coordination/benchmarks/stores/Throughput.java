@@ -110,11 +110,11 @@ final class Throughput implements Measurement {
 
     private Map<Subject, Load> loads(Setting setting) {
         Map<Subject, Load> loads = new LinkedHashMap<>();
-        lockers.forEach((subject, all) -> {
+        lockers.forEach((subject, instanceLockers) -> {
             if (subject.library().supports(setting.keys)) {
                 loads.put(
                         subject,
-                        setting.keys.load(setting.threads, setting.keys == Keys.HOT ? all : all.subList(0, 1)));
+                        setting.keys.load(setting.threads, setting.keys == Keys.HOT ? instanceLockers : instanceLockers.subList(0, 1)));
             }
         });
         return loads;

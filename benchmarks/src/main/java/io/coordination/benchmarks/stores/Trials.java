@@ -37,7 +37,7 @@ public final class Trials {
     public List<String> labelRateAndLatencies(String label) {
         return List.of(
                 label,
-                Spread.of(values(Trial::perSecond)).inWords(),
+                Spread.of(values(Trial::perSecond)).format(),
                 Spread.number(Spread.of(values(Trial::medianMillis)).median()),
                 Spread.number(Spread.of(values(Trial::p99Millis)).median()));
     }

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 public class CoordinationLockProvider implements ExtensibleLockProvider {
     private final Supplier<DistributedLockManager> locks;
-    private final @Nullable LockProvider former;
+    private final @Nullable LockProvider previous;
     private final Map<String, Lease> leases = new ConcurrentHashMap<>();
 
     private volatile @Nullable ScheduledCalls scheduled;
@@ -34,25 +34,25 @@ public class CoordinationLockProvider implements ExtensibleLockProvider {
      * Set while the previous provider is being called. That provider may decorate another wrapped bean, which must not
      * acquire the same lease again.
      */
-    private static final ThreadLocal<Boolean> IN_FORMER = new ThreadLocal<>();
+    private static final ThreadLocal<Boolean> IN_PREVIOUS_PROVIDER = new ThreadLocal<>();
 
     /** Creates a provider backed by the given lock manager. */
     public CoordinationLockProvider(DistributedLockManager locks) {
         this(() -> locks, null);
     }
 
-    private CoordinationLockProvider(Supplier<DistributedLockManager> locks, @Nullable LockProvider former) {
+    private CoordinationLockProvider(Supplier<DistributedLockManager> locks, @Nullable LockProvider previous) {
         this.locks = locks;
-        this.former = former;
+        this.previous = previous;
     }
 
     /**
      * Wraps a third-party provider so that both its lock and a lease are acquired. Any other bean is returned
      * unchanged.
      */
-    static Object beside(Object bean, Supplier<DistributedLockManager> locks) {
-        return bean instanceof LockProvider former && !(bean instanceof CoordinationLockProvider)
-                ? new CoordinationLockProvider(locks, former)
+    static Object wrapIfNecessary(Object bean, Supplier<DistributedLockManager> locks) {
+        return bean instanceof LockProvider previous && !(bean instanceof CoordinationLockProvider)
+                ? new CoordinationLockProvider(locks, previous)
                 : bean;
     }
 
@@ -66,12 +66,12 @@ public class CoordinationLockProvider implements ExtensibleLockProvider {
 
     @Override
     public Optional<SimpleLock> lock(LockConfiguration configuration) {
-        if (former != null && IN_FORMER.get() != null) {
-            return former.lock(configuration);
+        if (previous != null && IN_PREVIOUS_PROVIDER.get() != null) {
+            return previous.lock(configuration);
         }
         ScheduledCalls calls = scheduled;
         ScheduledCall call = calls == null ? null : calls.enter(configuration.getName());
-        return call == null ? take(configuration) : ShedLockTick.lock(call, configuration, () -> take(configuration));
+        return call == null ? acquire(configuration) : ShedLockTick.lock(call, configuration, () -> acquire(configuration));
     }
 
     /** Makes scheduled calls claim their tick before they acquire a lock. */
@@ -79,7 +79,7 @@ public class CoordinationLockProvider implements ExtensibleLockProvider {
         scheduled = calls;
     }
 
-    private Optional<SimpleLock> take(LockConfiguration configuration) {
+    private Optional<SimpleLock> acquire(LockConfiguration configuration) {
         Resource resource = Resource.named(configuration.getName());
         LockOptions options = locks.get()
                 .optionsFor(resource)
@@ -94,9 +94,9 @@ public class CoordinationLockProvider implements ExtensibleLockProvider {
         }
         Optional<SimpleLock> lock = Optional.empty();
         try {
-            lock = former == null
+            lock = previous == null
                     ? hold(lease, configuration, null)
-                    : lockAt(former, configuration).flatMap(its -> hold(lease, configuration, its));
+                    : lockWithPrevious(previous, configuration).flatMap(previousLock -> hold(lease, configuration, previousLock));
             return lock;
         } finally {
             if (lock.isEmpty()) {
@@ -105,50 +105,50 @@ public class CoordinationLockProvider implements ExtensibleLockProvider {
         }
     }
 
-    private static Optional<SimpleLock> lockAt(LockProvider former, LockConfiguration configuration) {
-        IN_FORMER.set(true);
+    private static Optional<SimpleLock> lockWithPrevious(LockProvider previous, LockConfiguration configuration) {
+        IN_PREVIOUS_PROVIDER.set(true);
         try {
-            return former.lock(configuration);
+            return previous.lock(configuration);
         } finally {
-            IN_FORMER.remove();
+            IN_PREVIOUS_PROVIDER.remove();
         }
     }
 
-    private Optional<SimpleLock> hold(Lease lease, LockConfiguration times, @Nullable SimpleLock ofFormer) {
+    private Optional<SimpleLock> hold(Lease lease, LockConfiguration config, @Nullable SimpleLock previousLock) {
         // The previous provider may keep its lock alive beyond lockAtMostFor
-        Duration atMost = ofFormer == null ? times.getLockAtMostFor() : LockOptions.LONGEST;
+        Duration atMost = previousLock == null ? config.getLockAtMostFor() : LockOptions.LONGEST;
         try {
-            lease.holdFor(within(times.getLockAtLeastFor(), Duration.ZERO), within(atMost, Duration.ofNanos(1)));
+            lease.holdFor(clamp(config.getLockAtLeastFor(), Duration.ZERO), clamp(atMost, Duration.ofNanos(1)));
         } catch (LeaseLostException lost) {
-            if (ofFormer != null) {
-                ofFormer.unlock();
+            if (previousLock != null) {
+                previousLock.unlock();
             }
             return Optional.empty();
         }
-        leases.put(times.getName(), lease);
-        return Optional.of(new HeldLock(lease, times, ofFormer));
+        leases.put(config.getName(), lease);
+        return Optional.of(new HeldLock(lease, config, previousLock));
     }
 
-    private static Duration within(Duration time, Duration least) {
-        return time.compareTo(least) < 0 ? least : time.compareTo(LockOptions.LONGEST) > 0 ? LockOptions.LONGEST : time;
+    private static Duration clamp(Duration time, Duration minimum) {
+        return time.compareTo(minimum) < 0 ? minimum : time.compareTo(LockOptions.LONGEST) > 0 ? LockOptions.LONGEST : time;
     }
 
     private final class HeldLock extends AbstractSimpleLock {
         private final Lease lease;
-        private final @Nullable SimpleLock ofFormer;
+        private final @Nullable SimpleLock previousLock;
 
-        HeldLock(Lease lease, LockConfiguration configuration, @Nullable SimpleLock ofFormer) {
+        HeldLock(Lease lease, LockConfiguration configuration, @Nullable SimpleLock previousLock) {
             super(configuration);
             this.lease = lease;
-            this.ofFormer = ofFormer;
+            this.previousLock = previousLock;
         }
 
         @Override
         protected void doUnlock() {
             leases.remove(lockConfiguration.getName(), lease);
             try {
-                if (ofFormer != null) {
-                    ofFormer.unlock();
+                if (previousLock != null) {
+                    previousLock.unlock();
                 }
             } finally {
                 lease.closeAndWait();
@@ -156,14 +156,14 @@ public class CoordinationLockProvider implements ExtensibleLockProvider {
         }
 
         @Override
-        protected Optional<SimpleLock> doExtend(LockConfiguration times) {
-            Optional<SimpleLock> extended = ofFormer == null
-                    ? hold(lease, times, null)
-                    : ofFormer.extend(times.getLockAtMostFor(), times.getLockAtLeastFor())
-                            .flatMap(its -> hold(lease, times, its));
+        protected Optional<SimpleLock> doExtend(LockConfiguration config) {
+            Optional<SimpleLock> extended = previousLock == null
+                    ? hold(lease, config, null)
+                    : previousLock.extend(config.getLockAtMostFor(), config.getLockAtLeastFor())
+                            .flatMap(previousLock -> hold(lease, config, previousLock));
             if (extended.isEmpty()) {
                 // ShedLock does not allow unlocking after a failed extension
-                leases.remove(times.getName(), lease);
+                leases.remove(config.getName(), lease);
                 lease.closeAndWait();
             }
             return extended;

@@ -67,10 +67,10 @@ public class CoordinationLockRegistry
         registry.expireUnusedOlderThan(age);
     }
 
-    private record WithTimeToLive(TimedLock plain) implements TimedLock, DistributedLock {
+    private record WithTimeToLive(TimedLock delegate) implements TimedLock, DistributedLock {
         @Override
         public boolean enter(Duration wait, @Nullable Duration ttl) throws InterruptedException {
-            return plain.enter(wait, ttl);
+            return delegate.enter(wait, ttl);
         }
 
         @Override
@@ -85,12 +85,12 @@ public class CoordinationLockRegistry
 
         @Override
         public void unlock() {
-            plain.unlock();
+            delegate.unlock();
         }
 
         @Override
         public String toString() {
-            return plain.toString();
+            return delegate.toString();
         }
     }
 }

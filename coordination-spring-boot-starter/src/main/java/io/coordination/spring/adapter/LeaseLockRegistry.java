@@ -37,16 +37,16 @@ public class LeaseLockRegistry implements ExpirableLockRegistry, RenewableLockRe
      * @param isReentryRejected whether a reentry failed because the lease was lost. The thread may still unlock, but is
      *     not required to, and {@code LockRegistryLeaderInitiator} does not.
      */
-    private record Held(Lease lease, int entries, boolean isRefused) {}
+    private record HeldLease(Lease lease, int entries, boolean isReentryRejected) {}
 
     private final Supplier<DistributedLockManager> locks;
     private final String name;
-    private final Map<Owner, Held> held = new ConcurrentHashMap<>();
+    private final Map<Owner, HeldLease> held = new ConcurrentHashMap<>();
 
     /** The locks that callers still reference. Guarded by its own monitor. */
     private final Map<Lock, WeakReference<Lock>> obtained = new WeakHashMap<>();
 
-    private volatile boolean renewsItself;
+    private volatile boolean autoRenew;
 
     /** @param name the lock name used in settings and meters; registries with the same name share their locks */
     public LeaseLockRegistry(DistributedLockManager locks, String name) {
@@ -71,10 +71,10 @@ public class LeaseLockRegistry implements ExpirableLockRegistry, RenewableLockRe
     /** Returns an equal lock that a caller still references, or the given lock if there is none. */
     Lock intern(Lock lock) {
         synchronized (obtained) {
-            WeakReference<Lock> known = obtained.get(lock);
-            Lock same = known == null ? null : known.get();
-            if (same != null) {
-                return same;
+            WeakReference<Lock> reference = obtained.get(lock);
+            Lock existing = reference == null ? null : reference.get();
+            if (existing != null) {
+                return existing;
             }
             obtained.put(lock, new WeakReference<>(lock));
             return lock;
@@ -89,8 +89,8 @@ public class LeaseLockRegistry implements ExpirableLockRegistry, RenewableLockRe
     /** {@return the lease that the calling thread holds for the given key} The lease provides the fencing token. */
     public Optional<Lease> lease(Object key) {
         return Optional.ofNullable(held.get(new Owner(resource(key), Thread.currentThread())))
-                .filter(found -> !found.isRefused)
-                .map(Held::lease);
+                .filter(found -> !found.isReentryRejected)
+                .map(HeldLease::lease);
     }
 
     @Override
@@ -106,7 +106,7 @@ public class LeaseLockRegistry implements ExpirableLockRegistry, RenewableLockRe
     /** Disables the time to live from now on. The scheduler is not used, because leases are renewed automatically. */
     @Override
     public void setRenewalTaskScheduler(TaskScheduler scheduler) {
-        renewsItself = true;
+        autoRenew = true;
     }
 
     /** Does nothing, because only locks that are held or still referenced use memory. */
@@ -117,10 +117,10 @@ public class LeaseLockRegistry implements ExpirableLockRegistry, RenewableLockRe
         if (!(key instanceof CharSequence || key instanceof UUID || key instanceof Number || key instanceof Enum)) {
             throw new IllegalArgumentException("The key of a lock in \"" + name + "\" is a " + key.getClass().getName() + ", whose string form may differ between instances. Use a string, a UUID or a number.");
         }
-        String ofNumber = key instanceof Number number ? NumberText.of(number) : null;
+        String numberText = key instanceof Number number ? NumberText.of(number) : null;
         String text = key instanceof Enum<?> constant
                 ? constant.name()
-                : Objects.requireNonNullElse(ofNumber, key.toString());
+                : Objects.requireNonNullElse(numberText, key.toString());
         try {
             return Resource.of(name, text);
         } catch (IllegalArgumentException tooLongOrUnprintable) {
@@ -132,12 +132,12 @@ public class LeaseLockRegistry implements ExpirableLockRegistry, RenewableLockRe
     }
 
     private Duration maximumHold(Resource resource, @Nullable Duration ttl) {
-        return renewsItself
+        return autoRenew
                 ? LockOptions.LONGEST
-                : ttl == null ? locks.get().optionsFor(resource).maximumHold() : bounded(ttl);
+                : ttl == null ? locks.get().optionsFor(resource).maximumHold() : clamp(ttl);
     }
 
-    private static Duration bounded(Duration time) {
+    private static Duration clamp(Duration time) {
         return time.isNegative() ? Duration.ZERO : time.compareTo(LockOptions.LONGEST) > 0 ? LockOptions.LONGEST : time;
     }
 
@@ -150,21 +150,21 @@ public class LeaseLockRegistry implements ExpirableLockRegistry, RenewableLockRe
             throw new InterruptedException();
         }
         Owner owner = new Owner(resource, Thread.currentThread());
-        Held before = held.get(owner);
-        if (before == null || before.isRefused) {
+        HeldLease current = held.get(owner);
+        if (current == null || current.isReentryRejected) {
             return acquire(owner, wait, ttl, 1);
         }
         try {
-            before.lease.holdFor(Duration.ZERO, maximumHold(resource, ttl));
+            current.lease.holdFor(Duration.ZERO, maximumHold(resource, ttl));
         } catch (LeaseLostException lost) {
-            boolean isTakenAnew = lost.loss().reason() == LeaseLoss.Reason.MAXIMUM_HOLD
-                    && acquire(owner, wait, ttl, before.entries + 1);
-            if (!isTakenAnew) {
-                held.put(owner, new Held(before.lease, before.entries, true));
+            boolean isReacquired = lost.loss().reason() == LeaseLoss.Reason.MAXIMUM_HOLD
+                    && acquire(owner, wait, ttl, current.entries + 1);
+            if (!isReacquired) {
+                held.put(owner, new HeldLease(current.lease, current.entries, true));
             }
-            return isTakenAnew;
+            return isReacquired;
         }
-        held.put(owner, new Held(before.lease, before.entries + 1, false));
+        held.put(owner, new HeldLease(current.lease, current.entries + 1, false));
         return true;
     }
 
@@ -172,14 +172,14 @@ public class LeaseLockRegistry implements ExpirableLockRegistry, RenewableLockRe
             throws InterruptedException {
         LockOptions options = locks.get()
                 .optionsFor(owner.resource)
-                .withWaitAtMost(bounded(wait))
+                .withWaitAtMost(clamp(wait))
                 .withMaximumHold(maximumHold(owner.resource, ttl))
                 .withRenew(true);
         // A call without a timeout cannot return false, so a deadlock must be reported as an exception
         Optional<Lease> lease = wait.equals(LockOptions.LONGEST)
                 ? Optional.of(locks.get().acquire(owner.resource, options))
                 : locks.get().tryAcquire(owner.resource, options);
-        lease.ifPresent(taken -> held.put(owner, new Held(taken, entries, false)));
+        lease.ifPresent(acquired -> held.put(owner, new HeldLease(acquired, entries, false)));
         return lease.isPresent();
     }
 
@@ -192,25 +192,25 @@ public class LeaseLockRegistry implements ExpirableLockRegistry, RenewableLockRe
         }
     }
 
-    private void leave(Resource resource) {
+    private void release(Resource resource) {
         Owner owner = new Owner(resource, Thread.currentThread());
-        Held before = heldBy(owner);
-        if (before.entries > 1) {
-            held.put(owner, new Held(before.lease, before.entries - 1, before.isRefused));
+        HeldLease current = heldBy(owner);
+        if (current.entries > 1) {
+            held.put(owner, new HeldLease(current.lease, current.entries - 1, current.isReentryRejected));
             return;
         }
         held.remove(owner);
         try {
-            before.lease.ensureHeld();
+            current.lease.ensureHeld();
         } catch (LeaseLostException lost) {
             throw new ConcurrentModificationException(lost.getMessage(), lost);
         } finally {
-            before.lease.closeAndWait();
+            current.lease.closeAndWait();
         }
     }
 
-    private Held heldBy(Owner owner) {
-        Held found = held.get(owner);
+    private HeldLease heldBy(Owner owner) {
+        HeldLease found = held.get(owner);
         if (found == null) {
             throw new IllegalMonitorStateException(
                     "This thread does not own the lock " + owner.resource + ". Use the thread that acquired it.");
@@ -226,7 +226,7 @@ public class LeaseLockRegistry implements ExpirableLockRegistry, RenewableLockRe
 
         @Override
         public void unlock() {
-            registry.leave(resource);
+            registry.release(resource);
         }
 
         @Override

@@ -14,18 +14,18 @@ import net.javacrumbs.shedlock.core.SimpleLock;
 record ShedLockTick(ScheduledCall call, SimpleLock lock) implements SimpleLock {
 
     /** Claims the tick and then acquires the lock. */
-    static Optional<SimpleLock> lock(ScheduledCall call, LockConfiguration times, Supplier<Optional<SimpleLock>> take) {
-        Duration maximum = times.getLockAtMostFor().compareTo(LockOptions.LONGEST) > 0
+    static Optional<SimpleLock> lock(ScheduledCall call, LockConfiguration configuration, Supplier<Optional<SimpleLock>> acquire) {
+        Duration maximum = configuration.getLockAtMostFor().compareTo(LockOptions.LONGEST) > 0
                 ? LockOptions.LONGEST
-                : times.getLockAtMostFor();
+                : configuration.getLockAtMostFor();
         Optional<SimpleLock> lock = Optional.empty();
         Reason reason = Reason.STORE_UNAVAILABLE;
         try {
-            if (call.begin(new Hold(times.getLockAtLeastFor(), maximum, true)) != null) {
-                lock = take.get();
+            if (call.begin(new Hold(configuration.getLockAtLeastFor(), maximum, true)) != null) {
+                lock = acquire.get();
                 reason = Reason.BUSY;
             }
-            return lock.map(taken -> new ShedLockTick(call, taken));
+            return lock.map(acquired -> new ShedLockTick(call, acquired));
         } finally {
             if (lock.isEmpty()) {
                 call.refused(reason);
@@ -45,7 +45,7 @@ record ShedLockTick(ScheduledCall call, SimpleLock lock) implements SimpleLock {
 
     @Override
     public Optional<SimpleLock> extend(Duration lockAtMostFor, Duration lockAtLeastFor) {
-        return lock.extend(lockAtMostFor, lockAtLeastFor).map(taken -> new ShedLockTick(call, taken));
+        return lock.extend(lockAtMostFor, lockAtLeastFor).map(acquired -> new ShedLockTick(call, acquired));
     }
 
     private static void end(ScheduledCall call) {

@@ -27,13 +27,13 @@ public final class SideBySide implements BeanPostProcessor {
 
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {
-        Object both = HAS_SHEDLOCK ? CoordinationLockProvider.beside(bean, locks) : bean;
-        both = HAS_INTEGRATION ? SideBySideRegistry.beside(both, name, locks) : both;
-        if (!both.getClass().equals(bean.getClass())) {
+        Object wrapped = HAS_SHEDLOCK ? CoordinationLockProvider.wrapIfNecessary(bean, locks) : bean;
+        wrapped = HAS_INTEGRATION ? SideBySideRegistry.wrapIfNecessary(wrapped, name, locks) : wrapped;
+        if (!wrapped.getClass().equals(bean.getClass())) {
             log.info(
                     "The bean \"{}\" also acquires a lease for each lock." + " Once all instances do so, replace it with a CoordinationLockProvider, or with a" + " CoordinationLockRegistry of this name (LeaseLockRegistry with Spring Integration" + " 6).",
                     name);
         }
-        return both;
+        return wrapped;
     }
 }

@@ -22,34 +22,34 @@ final class SideBySideRegistry extends LeaseLockRegistry {
     private static final boolean IS_VERSION_7 = ClassUtils.isPresent(
             "org.springframework.integration.support.locks.DistributedLock", SideBySideRegistry.class.getClassLoader());
 
-    private final LockRegistry former;
+    private final LockRegistry previous;
 
-    private SideBySideRegistry(String name, Supplier<DistributedLockManager> locks, LockRegistry former) {
+    private SideBySideRegistry(String name, Supplier<DistributedLockManager> locks, LockRegistry previous) {
         super(name, locks);
-        this.former = former;
+        this.previous = previous;
     }
 
     /** Wraps a third-party distributed registry. Any other bean is returned unchanged. */
-    static Object beside(Object bean, String name, Supplier<DistributedLockManager> locks) {
-        boolean stays = bean instanceof LeaseLockRegistry
+    static Object wrapIfNecessary(Object bean, String name, Supplier<DistributedLockManager> locks) {
+        boolean isExempt = bean instanceof LeaseLockRegistry
                 || (IS_VERSION_7 && bean instanceof CoordinationLockRegistry)
                 || bean instanceof DefaultLockRegistry
                 || bean instanceof PassThruLockRegistry;
-        if (stays || !(bean instanceof LockRegistry former)) {
+        if (isExempt || !(bean instanceof LockRegistry previous)) {
             return bean;
         }
-        SideBySideRegistry both = new SideBySideRegistry(name, locks, former);
-        return IS_VERSION_7 ? new CoordinationLockRegistry(both) : both;
+        SideBySideRegistry wrapper = new SideBySideRegistry(name, locks, previous);
+        return IS_VERSION_7 ? new CoordinationLockRegistry(wrapper) : wrapper;
     }
 
     @Override
     TimedLock newLock(Object key) {
-        return new Both(super.newLock(key), former.obtain(key));
+        return new CompositeLock(super.newLock(key), previous.obtain(key));
     }
 
     @Override
     public void renewLock(Object key) {
-        if (former instanceof RenewableLockRegistry<?> renewable) {
+        if (previous instanceof RenewableLockRegistry<?> renewable) {
             renewable.renewLock(key);
         }
         super.renewLock(key, LockOptions.LONGEST);
@@ -57,7 +57,7 @@ final class SideBySideRegistry extends LeaseLockRegistry {
 
     @Override
     public void renewLock(Object key, Duration ttl) {
-        if (former instanceof RenewableLockRegistry<?> renewable) {
+        if (previous instanceof RenewableLockRegistry<?> renewable) {
             renewable.renewLock(key, ttl);
         }
         super.renewLock(key, LockOptions.LONGEST);
@@ -65,20 +65,20 @@ final class SideBySideRegistry extends LeaseLockRegistry {
 
     @Override
     public void setRenewalTaskScheduler(TaskScheduler scheduler) {
-        if (former instanceof RenewableLockRegistry<?> renewable) {
+        if (previous instanceof RenewableLockRegistry<?> renewable) {
             renewable.setRenewalTaskScheduler(scheduler);
         }
     }
 
     @Override
     public void expireUnusedOlderThan(long age) {
-        if (former instanceof ExpirableLockRegistry<?> expirable) {
+        if (previous instanceof ExpirableLockRegistry<?> expirable) {
             expirable.expireUnusedOlderThan(age);
         }
     }
 
     /** The lease has no time to live, because the previous registry may renew its lock automatically. */
-    private record Both(TimedLock lease, Lock former) implements TimedLock {
+    private record CompositeLock(TimedLock lease, Lock previous) implements TimedLock {
         @Override
         public boolean enter(Duration wait, @Nullable Duration ttl) throws InterruptedException {
             long start = System.nanoTime();
@@ -87,11 +87,11 @@ final class SideBySideRegistry extends LeaseLockRegistry {
             }
             boolean hasBoth = false;
             try {
-                Duration left = Duration.ofMillis(
+                Duration remaining = Duration.ofMillis(
                         Math.max(0, wait.minusNanos(System.nanoTime() - start).toMillis()));
-                hasBoth = ttl != null && former instanceof DistributedLock timed
-                        ? timed.tryLock(left, ttl)
-                        : former.tryLock(left.toMillis(), TimeUnit.MILLISECONDS);
+                hasBoth = ttl != null && previous instanceof DistributedLock timed
+                        ? timed.tryLock(remaining, ttl)
+                        : previous.tryLock(remaining.toMillis(), TimeUnit.MILLISECONDS);
                 return hasBoth;
             } finally {
                 if (!hasBoth) {
@@ -109,7 +109,7 @@ final class SideBySideRegistry extends LeaseLockRegistry {
         @Override
         public void unlock() {
             try {
-                former.unlock();
+                previous.unlock();
             } finally {
                 lease.unlock();
             }

@@ -14,7 +14,7 @@ interface TimedLock extends Lock {
     boolean enter(Duration wait, @Nullable Duration ttl) throws InterruptedException;
 
     default void enterUninterruptibly(@Nullable Duration ttl) {
-        require(Uninterruptible.get(() -> enter(LockOptions.LONGEST, ttl)));
+        requireEntered(Uninterruptible.get(() -> enter(LockOptions.LONGEST, ttl)));
     }
 
     @Override
@@ -24,7 +24,7 @@ interface TimedLock extends Lock {
 
     @Override
     default void lockInterruptibly() throws InterruptedException {
-        require(enter(LockOptions.LONGEST, null));
+        requireEntered(enter(LockOptions.LONGEST, null));
     }
 
     @Override
@@ -42,7 +42,7 @@ interface TimedLock extends Lock {
         throw new UnsupportedOperationException("Distributed locks do not support conditions. Publish a message instead.");
     }
 
-    private void require(boolean isEntered) {
+    private void requireEntered(boolean isEntered) {
         if (!isEntered) {
             throw new ConcurrentModificationException("This thread has lost the lock " + this + " and cannot reenter it. Check what it has written in the meantime.");
         }

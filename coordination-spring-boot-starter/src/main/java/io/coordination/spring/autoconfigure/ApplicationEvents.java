@@ -37,17 +37,17 @@ import org.springframework.context.ApplicationEventPublisher;
  */
 final class ApplicationEvents implements LockObserver, OperationObserver, MessageObserver, StateObserver {
 
-    static final int MOST_WAITING_MESSAGES = 1_000;
-    private static final int MOST_WAITING_CHANGES = 10_000;
+    static final int MAX_PENDING_MESSAGES = 1_000;
+    private static final int MAX_PENDING_CHANGES = 10_000;
 
     private static final Logger log = SanitizingLogger.named(ApplicationEvents.class.getName());
 
     private final ApplicationEventPublisher publisher;
     private final Executor executor;
-    private final InOrder messages =
-            new InOrder(MOST_WAITING_MESSAGES, "To keep every dead letter, define a bean of type DeadLetters.");
-    private final InOrder states = new InOrder(MOST_WAITING_CHANGES, "Query the state managers for the current states.");
-    private final InOrder members = new InOrder(MOST_WAITING_CHANGES, "Query the Channel for the current members.");
+    private final OrderedPublisher messages =
+            new OrderedPublisher(MAX_PENDING_MESSAGES, "To keep every dead letter, define a bean of type DeadLetters.");
+    private final OrderedPublisher states = new OrderedPublisher(MAX_PENDING_CHANGES, "Query the state managers for the current states.");
+    private final OrderedPublisher members = new OrderedPublisher(MAX_PENDING_CHANGES, "Query the Channel for the current members.");
     /** Ids of operations whose rollback was published as failed while it was still running. */
     private final Set<String> abandonedRollbacks = ConcurrentHashMap.newKeySet();
 
@@ -62,9 +62,9 @@ final class ApplicationEvents implements LockObserver, OperationObserver, Messag
     }
 
     @Override
-    public void rollbackAbandoned(RollbackReport soFar) {
-        abandonedRollbacks.add(soFar.id());
-        executor.execute(() -> publish(new RollbackFailed(soFar)));
+    public void rollbackAbandoned(RollbackReport partialReport) {
+        abandonedRollbacks.add(partialReport.id());
+        executor.execute(() -> publish(new RollbackFailed(partialReport)));
     }
 
     @Override
@@ -96,8 +96,8 @@ final class ApplicationEvents implements LockObserver, OperationObserver, Messag
     }
 
     @Override
-    public void changed(AtomicStateManager<?, ?> of, TransitionRecord<?> transition) {
-        states.add(new StateChanged(of.name(), of.definition().name(), transition));
+    public void changed(AtomicStateManager<?, ?> manager, TransitionRecord<?> transition) {
+        states.add(new StateChanged(manager.name(), manager.definition().name(), transition));
     }
 
     void connectionChanged(ConnectionStatus connection) {
@@ -126,35 +126,35 @@ final class ApplicationEvents implements LockObserver, OperationObserver, Messag
     }
 
     /** Publishes events in order. If listeners are too slow, newer events are dropped to bound memory use. */
-    private final class InOrder {
+    private final class OrderedPublisher {
 
-        private final int mostWaiting;
+        private final int maxPending;
         private final String advice;
         private final EffectQueue queue = new EffectQueue();
-        private final AtomicInteger waiting = new AtomicInteger();
-        private volatile boolean leavesOut;
+        private final AtomicInteger pending = new AtomicInteger();
+        private volatile boolean isDropping;
 
-        InOrder(int mostWaiting, String advice) {
-            this.mostWaiting = mostWaiting;
+        OrderedPublisher(int maxPending, String advice) {
+            this.maxPending = maxPending;
             this.advice = advice;
         }
 
         void add(Object event) {
-            if (waiting.incrementAndGet() > mostWaiting) {
-                waiting.decrementAndGet();
-                if (!leavesOut) {
-                    leavesOut = true;
+            if (pending.incrementAndGet() > maxPending) {
+                pending.decrementAndGet();
+                if (!isDropping) {
+                    isDropping = true;
                     log.warn(
                             "Event listeners are too slow: {} events are pending." + " {} is not published, nor are later events until the backlog shrinks. {}",
-                            mostWaiting,
+                            maxPending,
                             event,
                             advice);
                 }
                 return;
             }
             queue.add(() -> {
-                waiting.decrementAndGet();
-                leavesOut = false;
+                pending.decrementAndGet();
+                isDropping = false;
                 publish(event);
             });
             executor.execute(queue::run);

@@ -43,9 +43,9 @@ final class ClusterName {
     }
 
     private static @Nullable String configured(CoordinationProperties properties, Environment environment) {
-        String given = properties.peers().cluster();
-        if (StringUtils.hasText(given)) {
-            return given;
+        String explicitName = properties.peers().cluster();
+        if (StringUtils.hasText(explicitName)) {
+            return explicitName;
         }
         String application = environment.getProperty("spring.application.name");
         if (!properties.discovers()) {

@@ -26,12 +26,12 @@ final class CommonConfiguration {
     }
 
     @Bean
-    OwnProcess coordinationOwnProcess(
+    LocalInstance coordinationOwnProcess(
             CoordinationProperties properties,
             TimeSource time,
             Environment environment,
             ObjectProvider<NodeIdClaim> claims) {
-        return OwnProcess.begin(properties, environment, time, claims::getIfAvailable);
+        return LocalInstance.create(properties, environment, time, claims::getIfAvailable);
     }
 
     @Bean

@@ -25,9 +25,9 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
         @Override
         public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
             JsonLibrary found = JsonLibrary.of(context.getClassLoader());
-            JsonLibrary[] wanted =
+            JsonLibrary[] accepted =
                     metadata.getAnnotations().get(ConditionalOnJson.class).getEnumArray("value", JsonLibrary.class);
-            return new ConditionOutcome(List.of(wanted).contains(found), "The JSON library is " + found);
+            return new ConditionOutcome(List.of(accepted).contains(found), "The JSON library is " + found);
         }
     }
 }

@@ -53,12 +53,12 @@ public final class CoordinationAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean({LeaseStore.class, DistributedLockManager.class})
     LocalLeaseStore coordinationLeaseStore(CoordinationProperties properties, TimeSource time) {
-        Store wanted = properties.effectiveStore();
-        if (wanted == Store.JDBC || wanted == Store.REDIS) {
+        Store configuredStore = properties.effectiveStore();
+        if (configuredStore == Store.JDBC || configuredStore == Store.REDIS) {
             throw new InvalidConfigurationPropertyValueException(
                     "coordination.store",
-                    wanted,
-                    wanted == Store.JDBC
+                    configuredStore,
+                    configuredStore == Store.JDBC
                             ? "There is no DataSource. Add spring-boot-starter-jdbc and the driver, and set spring.datasource.url;"
                                     + " in a test without a database set coordination.store=local. With R2DBC, add"
                                     + " spring-boot-starter-jdbc and the JDBC driver, and set spring.r2dbc.url."
@@ -73,17 +73,17 @@ public final class CoordinationAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean
     CoordinationNode coordinationNode(
-            ObjectProvider<LeaseStore> stores, ObjectProvider<StoreDescription> descriptions, OwnProcess own) {
+            ObjectProvider<LeaseStore> stores, ObjectProvider<StoreDescription> descriptions, LocalInstance own) {
         String id = own.nodeId();
-        LeaseStore store = theOnly(stores);
+        LeaseStore store = uniqueStore(stores);
         if (store instanceof LocalLeaseStore) {
             return new CoordinationNode(id, "local", "this JVM");
         } else if (store instanceof PeerLeaseStore) {
             return new CoordinationNode(id, "peers", "cluster " + own.cluster());
         }
-        StoreDescription wired = descriptions.getIfAvailable(() ->
+        StoreDescription description = descriptions.getIfAvailable(() ->
                 new StoreDescription(store == null ? "custom" : store.getClass().getSimpleName(), "custom"));
-        return new CoordinationNode(id, wired.name(), wired.scope());
+        return new CoordinationNode(id, description.name(), description.scope());
     }
 
     @Bean
@@ -92,7 +92,7 @@ public final class CoordinationAutoConfiguration {
             CoordinationProperties properties,
             ConfiguredLocks configured,
             CoordinationNode node,
-            OwnProcess own,
+            LocalInstance own,
             ObjectProvider<LeaseStore> stores,
             ObjectProvider<WakeUps> wakeUps,
             ObjectProvider<LockObserver> observers,
@@ -116,7 +116,7 @@ public final class CoordinationAutoConfiguration {
                 .namedOptions(configured.namedOptions(), configured.variables()::entryFor)
                 .maximumWaiting(properties.locks().maximumWaiting())
                 .maximumResources(properties.locks().maximumResources());
-        LeaseStore store = theOnly(stores);
+        LeaseStore store = uniqueStore(stores);
         if (store != null) {
             builder.store(store);
         }
@@ -149,18 +149,18 @@ public final class CoordinationAutoConfiguration {
                 EnvironmentVariables.of(environment).names(NamedSection.LOCKS));
     }
 
-    private static LockSettings settings(Locks all) {
+    private static LockSettings settings(Locks defaults) {
         return settings(new NamedLock(
-                all.lease(),
-                all.waitAtMost(),
-                all.retryInterval(),
-                all.maxRetries(),
-                all.maximumHold(),
-                all.onLost(),
-                all.whenBusy(),
-                all.onStoreFailure(),
-                all.minimumHold(),
-                all.renew()));
+                defaults.lease(),
+                defaults.waitAtMost(),
+                defaults.retryInterval(),
+                defaults.maxRetries(),
+                defaults.maximumHold(),
+                defaults.onLost(),
+                defaults.whenBusy(),
+                defaults.onStoreFailure(),
+                defaults.minimumHold(),
+                defaults.renew()));
     }
 
     private static LockSettings settings(NamedLock lock) {
@@ -178,7 +178,7 @@ public final class CoordinationAutoConfiguration {
                 lock.permits());
     }
 
-    private static @Nullable LeaseStore theOnly(ObjectProvider<LeaseStore> stores) {
+    private static @Nullable LeaseStore uniqueStore(ObjectProvider<LeaseStore> stores) {
         try {
             return stores.getIfAvailable();
         } catch (NoUniqueBeanDefinitionException e) {

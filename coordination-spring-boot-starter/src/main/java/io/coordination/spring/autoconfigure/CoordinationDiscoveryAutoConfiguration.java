@@ -38,12 +38,12 @@ import org.springframework.context.annotation.Bean;
 public final class CoordinationDiscoveryAutoConfiguration {
 
     /** The maximum time to wait for the store when the application starts or is paused. */
-    private static final long PATIENCE_SECONDS = 3;
+    private static final long STORE_TIMEOUT_SECONDS = 3;
 
     @Bean
     Discovery coordinationDiscovery(
             CoordinationProperties properties,
-            OwnProcess own,
+            LocalInstance own,
             ObjectProvider<SslBundles> bundles,
             Registry registry,
             Mailbox mailbox) {
@@ -67,7 +67,7 @@ public final class CoordinationDiscoveryAutoConfiguration {
     @Bean(destroyMethod = "close")
     PeerChannel coordinationChannel(
             Discovery discovery, ApplicationEvents events, ObjectProvider<JdbcWakeUps> wakeUps) {
-        wakeUps.ifAvailable(each -> each.discovered(discovery.channel()));
+        wakeUps.ifAvailable(jdbcWakeUps -> jdbcWakeUps.discovered(discovery.channel()));
         Channel.Subscription unused = discovery.channel().watch(events::memberChanged);
         return discovery.channel();
     }
@@ -76,20 +76,20 @@ public final class CoordinationDiscoveryAutoConfiguration {
     CoordinationLifecycle coordinationDiscoveryLifecycle(
             Discovery discovery, ShutdownWaits waits, ApplicationContext context) {
         return Links.lifecycle(context, discovery.channel()::start)
-                .onEveryStart(() -> inTime(discovery.register()).join())
-                .onPause(() -> inTime(discovery.unregister()))
+                .onEveryStart(() -> withTimeout(discovery.register()).join())
+                .onPause(() -> withTimeout(discovery.unregister()))
                 .onClose(() -> {
                     waits.forStore(discovery.unregister()).join();
                     return waits.forStore(discovery.leave());
                 });
     }
 
-    private static CompletableFuture<Boolean> inTime(CompletableFuture<?> call) {
-        return call.thenApply(done -> true).completeOnTimeout(false, PATIENCE_SECONDS, TimeUnit.SECONDS);
+    private static CompletableFuture<Boolean> withTimeout(CompletableFuture<?> call) {
+        return call.thenApply(done -> true).completeOnTimeout(false, STORE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 
     @Bean
-    PeerStatus coordinationPeerStatus(OwnProcess own, Discovery discovery) {
+    PeerStatus coordinationPeerStatus(LocalInstance own, Discovery discovery) {
         return new PeerStatus(own.nodeId(), own.cluster(), discovery);
     }
 }

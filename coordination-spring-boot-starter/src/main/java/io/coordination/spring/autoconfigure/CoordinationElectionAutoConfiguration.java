@@ -28,7 +28,7 @@ public final class CoordinationElectionAutoConfiguration {
     InstanceCoordinator coordinationInstanceCoordinator(
             CoordinationProperties properties,
             DistributedLockManager locks,
-            OwnProcess own,
+            LocalInstance own,
             ObjectProvider<Channel> channel,
             ObjectProvider<CrossInstanceSynchronizer> synchronizers,
             ObjectProvider<ElectionObserver> observers,

@@ -88,7 +88,7 @@ final class CoordinationLifecycle implements SmartLifecycle, ApplicationListener
     private static void sleep() {
         try {
             Thread.sleep(Long.MAX_VALUE);
-        } catch (InterruptedException end) {
+        } catch (InterruptedException expected) {
             // The application is closing or being paused
         }
     }

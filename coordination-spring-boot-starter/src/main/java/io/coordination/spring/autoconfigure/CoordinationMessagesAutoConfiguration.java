@@ -50,7 +50,7 @@ public final class CoordinationMessagesAutoConfiguration {
     CrossInstanceSynchronizer coordinationSynchronizer(
             CoordinationProperties properties,
             PayloadCodec codec,
-            OwnProcess own,
+            LocalInstance own,
             ObjectProvider<Channel> channel,
             ObjectProvider<MessageObserver> observers,
             ObjectProvider<DeadLetters> deadLetters,
@@ -66,7 +66,7 @@ public final class CoordinationMessagesAutoConfiguration {
                 .timeSource(own.time())
                 .scheduler(own.scheduler())
                 .keepDeadLetters(kept)
-                .deadLetters(lookedUpLate(deadLetters));
+                .deadLetters(lazyDeadLetters(deadLetters));
         CommonConfiguration.virtualThreads("coordination-messages-", environment)
                 .ifPresent(builder::workers);
         Map<String, Publishing> publishing = properties.messages().publishing();
@@ -82,7 +82,7 @@ public final class CoordinationMessagesAutoConfiguration {
         } else if (publishing.containsValue(Publishing.DURABLE)) {
             builder.outbox(
                     outbox.getIfAvailable(() -> {
-                        throw withoutDatabase(publishing);
+                        throw missingDatabaseException(publishing);
                     }),
                     locks.getObject());
         }
@@ -95,11 +95,11 @@ public final class CoordinationMessagesAutoConfiguration {
     }
 
     /** Looks up the bean lazily, because a dead letter handler may depend on the synchronizer. */
-    static DeadLetters lookedUpLate(ObjectProvider<DeadLetters> beans) {
+    static DeadLetters lazyDeadLetters(ObjectProvider<DeadLetters> beans) {
         return letter -> {
-            DeadLetters taker = beans.getIfUnique();
-            if (taker != null) {
-                taker.take(letter);
+            DeadLetters handler = beans.getIfUnique();
+            if (handler != null) {
+                handler.take(letter);
             }
         };
     }
@@ -130,24 +130,24 @@ public final class CoordinationMessagesAutoConfiguration {
             ObjectProvider<Channel> channel,
             CoordinationProperties properties,
             ApplicationContext context) {
-        requireOwnSynchronizer(properties.messages().publishing(), context);
-        boolean isApart = properties.effectiveStore() != Store.LOCAL
+        requireAutoConfiguredSynchronizer(properties.messages().publishing(), context);
+        boolean isIsolated = properties.effectiveStore() != Store.LOCAL
                 && channel.stream().findAny().isEmpty();
         return new CoordinationLifecycle(Phases.MESSAGES, context)
                 .onFirstStart(() -> subscribers.start(
-                        isApart, context.getBeanProvider(PayloadCodec.class).getIfUnique()))
+                        isIsolated, context.getBeanProvider(PayloadCodec.class).getIfUnique()))
                 .keepsRunningIf(subscribers::hasAny)
                 .onClose(subscribers::finish);
     }
 
-    private static InvalidConfigurationPropertyValueException withoutDatabase(Map<String, Publishing> publishing) {
+    private static InvalidConfigurationPropertyValueException missingDatabaseException(Map<String, Publishing> publishing) {
         return new InvalidConfigurationPropertyValueException(
                 TOPICS,
                 publishing,
                 "Durable messages are written to the application's database, but there is no" + " DataSource, or several of which none is primary." + " Add spring-boot-starter-jdbc and set spring.datasource.url, name one in" + " coordination.jdbc.data-source, or set \"publish\" to after-commit." + MissingDataSourceAnalyzer.WITH_R2DBC);
     }
 
-    private static void requireOwnSynchronizer(Map<String, Publishing> publishing, ApplicationContext context) {
+    private static void requireAutoConfiguredSynchronizer(Map<String, Publishing> publishing, ApplicationContext context) {
         if (!publishing.isEmpty() && !context.containsBean(SYNCHRONIZER)) {
             throw new InvalidConfigurationPropertyValueException(
                     TOPICS,

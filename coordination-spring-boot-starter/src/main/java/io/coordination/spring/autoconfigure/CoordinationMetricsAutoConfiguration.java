@@ -67,17 +67,17 @@ public final class CoordinationMetricsAutoConfiguration {
     }
 
     @Bean
-    BacklogMeters coordinationBacklogMeters(OwnProcess own, BeanFactory beans) {
+    BacklogMeters coordinationBacklogMeters(LocalInstance own, BeanFactory beans) {
         return new BacklogMeters(beans, own.time(), own.scheduler());
     }
 
     @Bean
-    UnlistedNodeMeters coordinationUnlistedNodeMeters(OwnProcess own, BeanFactory beans) {
+    UnlistedNodeMeters coordinationUnlistedNodeMeters(LocalInstance own, BeanFactory beans) {
         return new UnlistedNodeMeters(beans, own.time(), own.scheduler());
     }
 
     @Bean
-    MetersBinding coordinationMetersBinding(CoordinationProperties properties, OwnProcess own, BeanFactory beans) {
+    MetersBinding coordinationMetersBinding(CoordinationProperties properties, LocalInstance own, BeanFactory beans) {
         List<String> others = properties.peers().members().keySet().stream()
                 .filter(node -> !node.equals(own.nodeId()))
                 .sorted()

@@ -44,7 +44,7 @@ public final class CoordinationOperationsAutoConfiguration {
     private static final String PHASE_TIMEOUT = "spring.lifecycle.timeout-per-shutdown-phase";
 
     /** Spring Boot's default timeout per shutdown phase. */
-    private static final Duration USUAL_PHASE_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration DEFAULT_PHASE_TIMEOUT = Duration.ofSeconds(30);
 
     private static final Logger log = LoggerFactory.getLogger(CoordinationOperationsAutoConfiguration.class);
 
@@ -77,15 +77,15 @@ public final class CoordinationOperationsAutoConfiguration {
             CoordinationProperties properties,
             Environment environment,
             ApplicationContext context) {
-        warnOfShortPhase(properties.operations().shutdown().timeout(), environment);
+        warnIfPhaseTimeoutTooShort(properties.operations().shutdown().timeout(), environment);
         return new CoordinationLifecycle(Phases.OPERATIONS, context)
                 .onClose(() -> CompletableFuture.allOf(
                         executors.stream().map(waits::forOperations).toArray(CompletableFuture[]::new)));
     }
 
-    private static void warnOfShortPhase(Duration timeout, Environment environment) {
+    private static void warnIfPhaseTimeoutTooShort(Duration timeout, Environment environment) {
         Duration phase =
-                Binder.get(environment).bind(PHASE_TIMEOUT, Duration.class).orElse(USUAL_PHASE_TIMEOUT);
+                Binder.get(environment).bind(PHASE_TIMEOUT, Duration.class).orElse(DEFAULT_PHASE_TIMEOUT);
         if (timeout.compareTo(phase) > 0) {
             log.warn(
                     "Operations may keep running for {} during shutdown, but Spring waits only {} and" + " then stops the beans they depend on. Set {} to more than" + " coordination.operations.shutdown.timeout, leaving time to roll back canceled" + " operations.",

@@ -42,7 +42,7 @@ public final class CoordinationPageAutoConfiguration {
     @Lazy(false)
     CoordinationPageEndpoint coordinationPageEndpoint(
             CoordinationProperties properties,
-            OwnProcess own,
+            LocalInstance own,
             ApplicationContext context,
             ObjectProvider<Channel> channel,
             Timeline timeline) {

@@ -55,7 +55,7 @@ public final class CoordinationPeersAutoConfiguration {
     @ConditionalOnMissingBean(Channel.class)
     PeerChannel coordinationChannel(
             CoordinationProperties properties,
-            OwnProcess own,
+            LocalInstance own,
             PeerGroup group,
             ObjectProvider<Transport> transports,
             ObjectProvider<SslBundles> bundles) {
@@ -84,7 +84,7 @@ public final class CoordinationPeersAutoConfiguration {
     @ConditionalOnSetting(name = "coordination.store", havingValue = "peers", matchIfMissing = true)
     @ConditionalOnMissingBean({LeaseStore.class, DistributedLockManager.class})
     PeerLeaseStore coordinationLeaseStore(
-            CoordinationProperties properties, OwnProcess own, PeerGroup group, Channel channel) {
+            CoordinationProperties properties, LocalInstance own, PeerGroup group, Channel channel) {
         Peers peers = properties.peers();
         PeerLeaseStoreBuilder builder = PeerLeaseStoreBuilder.over(
                         channel, own.id(), group, own.time(), own.scheduler())
@@ -102,10 +102,10 @@ public final class CoordinationPeersAutoConfiguration {
     CoordinationLifecycle coordinationPeerLifecycle(
             ObjectProvider<PeerChannel> channel, ObjectProvider<PeerLeaseStore> store, ApplicationContext context) {
         return Links.lifecycle(context, () -> {
-            PeerLeaseStore arbiter = store.getIfAvailable();
+            PeerLeaseStore leaseStore = store.getIfAvailable();
             channel.ifAvailable(PeerChannel::start);
-            if (arbiter != null) {
-                arbiter.start();
+            if (leaseStore != null) {
+                leaseStore.start();
             }
         });
     }
@@ -114,7 +114,7 @@ public final class CoordinationPeersAutoConfiguration {
     @ConditionalOnBean(ApplicationAvailability.class)
     PeerReadiness coordinationPeerReadiness(
             ObjectProvider<PeerStatus> peers,
-            OwnProcess own,
+            LocalInstance own,
             ApplicationAvailability availability,
             ApplicationEvents events) {
         return new PeerReadiness(peers, own, availability, events);
@@ -122,7 +122,7 @@ public final class CoordinationPeersAutoConfiguration {
 
     @Bean
     PeerStatus coordinationPeerStatus(
-            OwnProcess own, PeerGroup group, Channel channel, ObjectProvider<PeerLeaseStore> store) {
+            LocalInstance own, PeerGroup group, Channel channel, ObjectProvider<PeerLeaseStore> store) {
         return new PeerStatus(
                 own.nodeId(), own.cluster(), group, channel, store.getIfAvailable(), own.directory() != null);
     }

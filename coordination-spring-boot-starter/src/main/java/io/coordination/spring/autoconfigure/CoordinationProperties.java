@@ -134,11 +134,11 @@ public record CoordinationProperties(
     }
 
     /**
-     * The configured node id, or the host name. Only for checks that run before {@code OwnProcess}, which has the
+     * The configured node id, or the host name. Only for checks that run before {@code LocalInstance}, which has the
      * actual node id, is available.
      */
     String effectiveNodeId() {
-        return nodeId != null ? nodeId : NodeName.ofThisMachine(System.getenv());
+        return nodeId != null ? nodeId : NodeName.localHostName(System.getenv());
     }
 
     /**

@@ -26,7 +26,7 @@ public final class CoordinationStateAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean
     StateManagers coordinationStateManagers(
-            OwnProcess own,
+            LocalInstance own,
             ObjectProvider<StateObserver> observers,
             ObjectProvider<Transactions> transactions,
             Environment environment) {
@@ -56,7 +56,7 @@ public final class CoordinationStateAutoConfiguration {
                 CrossInstanceSynchronizer messages,
                 StateManagers managers,
                 ApplicationEvents events,
-                OwnProcess own,
+                LocalInstance own,
                 ObjectProvider<Channel> channel) {
             ConnectionsBuilder builder = new ConnectionsBuilder(own.id(), messages, managers)
                     .timeSource(own.time())

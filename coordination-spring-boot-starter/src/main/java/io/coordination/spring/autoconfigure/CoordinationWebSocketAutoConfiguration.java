@@ -34,14 +34,14 @@ import org.springframework.web.socket.messaging.AbstractSubProtocolEvent;
 @ConditionalOnBean(SimpUserRegistry.class)
 public final class CoordinationWebSocketAutoConfiguration {
     static final String PROPERTY = "coordination.websocket.span-instances";
-    private static final String USERS = "userRegistry";
+    private static final String USER_REGISTRY_BEAN_NAME = "userRegistry";
 
     @Bean
     static BeanPostProcessor coordinationSpanningUsers() {
         return new BeanPostProcessor() {
             @Override
             public Object postProcessAfterInitialization(Object bean, String name) {
-                return name.equals(USERS)
+                return name.equals(USER_REGISTRY_BEAN_NAME)
                                 && bean instanceof SimpUserRegistry users
                                 && bean instanceof SmartApplicationListener events
                         ? new SpanningUserRegistry(users, events)
@@ -81,9 +81,9 @@ public final class CoordinationWebSocketAutoConfiguration {
     @Nullable
     SpanningBroker coordinationSpanningBroker(
             List<AbstractBrokerMessageHandler> brokers,
-            @Qualifier(USERS) SimpUserRegistry users,
+            @Qualifier(USER_REGISTRY_BEAN_NAME) SimpUserRegistry users,
             ObjectProvider<Channel> channels,
-            OwnProcess own) {
+            LocalInstance own) {
         if (brokers.size() != 1 || !(brokers.get(0) instanceof SimpleBrokerMessageHandler simple)) {
             throw new InvalidConfigurationPropertyValueException(
                     PROPERTY,

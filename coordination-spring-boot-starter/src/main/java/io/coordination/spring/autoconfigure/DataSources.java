@@ -33,7 +33,7 @@ import org.springframework.util.function.SingletonSupplier;
 final class DataSources {
 
     /** The maximum time to wait for a response from the database. */
-    static final Duration PATIENCE = Duration.ofSeconds(5);
+    static final Duration DATABASE_TIMEOUT = Duration.ofSeconds(5);
 
     static final String LOCK_TABLE_BEAN = "coordinationLockTableInitializer";
 
@@ -46,17 +46,17 @@ final class DataSources {
     final String application;
 
     private final ListableBeanFactory beans;
-    private final SingletonSupplier<DataSource> besideR2dbc;
+    private final SingletonSupplier<DataSource> r2dbcFallback;
     private final SingletonSupplier<TableInitializer> lockTableInitializer =
             SingletonSupplier.of(() -> initializer(Table.LOCK, named()));
-    private volatile boolean keepsLocks;
+    private volatile boolean lockSupportVerified;
 
     DataSources(CoordinationProperties properties, Environment environment, ListableBeanFactory beans) {
         this.jdbc = properties.jdbc();
         this.application = Objects.requireNonNullElseGet(
                 jdbc.application(), () -> environment.getProperty("spring.application.name", ""));
         this.beans = beans;
-        this.besideR2dbc = SingletonSupplier.of(() -> R2dbcDatabase.dataSource(beans, environment));
+        this.r2dbcFallback = SingletonSupplier.of(() -> R2dbcDatabase.dataSource(beans, environment));
     }
 
     /**
@@ -66,14 +66,14 @@ final class DataSources {
     DataSource named() {
         if (jdbc.dataSource() == null
                 && BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, DataSource.class).length == 0) {
-            return besideR2dbc.obtain();
+            return r2dbcFallback.obtain();
         }
         return NamedBean.of(DataSource.class, PROPERTY, jdbc.dataSource(), beans);
     }
 
     /** Returns whether the named data source is separate from the application's own. */
-    boolean isSetAsideForLocks() {
-        return own() != null;
+    boolean isDedicatedToLocks() {
+        return primary() != null;
     }
 
     LockTable lockTable() {
@@ -87,7 +87,7 @@ final class DataSources {
     TableInitializer initializer(Table table, DataSource dataSource) {
         return new TableInitializer(table, jdbc, dataSource, () -> {
             if (beans.containsBeanDefinition("coordinationJdbcLeaseStore")) {
-                requireLocks();
+                requireLockSupport();
             }
         });
     }
@@ -97,41 +97,41 @@ final class DataSources {
     }
 
     /** Creates the lock table, unless an initializer bean is responsible for it. */
-    void createLocks() {
+    void createLockTable() {
         if (!beans.containsBean(LOCK_TABLE_BEAN)) {
             run(lockTableInitializer(), jdbc.lockTable());
         }
     }
 
-    private void requireLocks() {
-        if (keepsLocks) {
+    private void requireLockSupport() {
+        if (lockSupportVerified) {
             return;
         }
         try (Connection connection = named().getConnection()) {
             JdbcLeaseStore.checkDatabase(connection);
-            keepsLocks = true;
+            lockSupportVerified = true;
         } catch (IllegalStateException unsupported) {
             throw new InvalidConfigurationPropertyValueException(
                     "coordination.store", "jdbc", String.valueOf(unsupported.getMessage()));
-        } catch (SQLException silent) {
-            throw new CannotGetJdbcConnectionException("The lock database does not respond", silent);
+        } catch (SQLException unavailable) {
+            throw new CannotGetJdbcConnectionException("The lock database does not respond", unavailable);
         }
     }
 
     /** Returns the data source on which the application's transactions run. */
-    DataSource ofApplication() {
-        DataSource own = own();
-        return own == null ? named() : own;
+    DataSource forApplication() {
+        DataSource primary = primary();
+        return primary == null ? named() : primary;
     }
 
     /** Returns all data sources whose transactions may need the table, and creates the table where it is missing. */
-    List<DataSource> ofTransactions(Table table) {
-        DataSource own = own();
-        if (own == null) {
+    List<DataSource> forTransactions(Table table) {
+        DataSource primary = primary();
+        if (primary == null) {
             return List.of(named());
         }
-        create(table, own);
-        return List.of(named(), own);
+        create(table, primary);
+        return List.of(named(), primary);
     }
 
     /**
@@ -140,14 +140,14 @@ final class DataSources {
      * source if it already has the table from earlier use. The exception is an empty table there while the
      * application's own data source contains states.
      */
-    DataSource ofStates() {
+    DataSource forStates() {
         DataSource named = named();
-        DataSource own = own();
-        if (own == null || mayHaveStates(named) && !mayHaveStatesOnlyIn(own, named)) {
+        DataSource primary = primary();
+        if (primary == null || mayHaveStates(named) && !mayHaveStatesOnlyIn(primary, named)) {
             return named;
         }
-        create(Table.STATE, own);
-        return mayHaveStates(own) ? own : named;
+        create(Table.STATE, primary);
+        return mayHaveStates(primary) ? primary : named;
     }
 
     /**
@@ -159,8 +159,8 @@ final class DataSources {
     @Nullable
     DataSource withStates() {
         DataSource named = jdbc.dataSource() == null ? null : named();
-        DataSource only = beans.getBeanProvider(DataSource.class).getIfUnique();
-        return Stream.of(named, only)
+        DataSource unique = beans.getBeanProvider(DataSource.class).getIfUnique();
+        return Stream.of(named, unique)
                 .filter(Objects::nonNull)
                 .filter(this::hasStates)
                 .findFirst()
@@ -177,18 +177,18 @@ final class DataSources {
     }
 
     /** Returns the application's own data source if it differs from the named one, otherwise null. */
-    private @Nullable DataSource own() {
-        DataSource own = beans.getBeanProvider(DataSource.class).getIfUnique();
-        return own == named() ? null : own;
+    private @Nullable DataSource primary() {
+        DataSource primary = beans.getBeanProvider(DataSource.class).getIfUnique();
+        return primary == named() ? null : primary;
     }
 
     /**
      * Creates a table, and only logs a failure: the application may be allowed to create tables only in the named
      * database, and may not need any here.
      */
-    private void create(Table table, DataSource own) {
+    private void create(Table table, DataSource primary) {
         try {
-            run(initializer(table, own), table.name(jdbc));
+            run(initializer(table, primary), table.name(jdbc));
         } catch (InvalidConfigurationPropertyValueException unsupported) {
             throw unsupported;
         } catch (RuntimeException e) {
@@ -207,9 +207,9 @@ final class DataSources {
      * respond.
      */
     boolean createJournal(String name) {
-        TableInitializer initializer = new TableInitializer(Table.OPERATION, name, jdbc, ofApplication(), () -> {});
+        TableInitializer initializer = new TableInitializer(Table.OPERATION, name, jdbc, forApplication(), () -> {});
         run(initializer, name);
-        return initializer.isLate();
+        return initializer.isDeferred();
     }
 
     /** Creates the table of scheduled jobs in the same database as the lock table. */
@@ -234,25 +234,25 @@ final class DataSources {
     private boolean mayHaveStates(DataSource dataSource) {
         try {
             return hasStates(dataSource);
-        } catch (DataAccessException silent) {
-            log.warn("The database that may contain the table {} does not respond.", jdbc.stateTable(), silent);
+        } catch (DataAccessException unavailable) {
+            log.warn("The database that may contain the table {} does not respond.", jdbc.stateTable(), unavailable);
             return true;
         }
     }
 
-    private boolean mayHaveStatesOnlyIn(DataSource own, DataSource named) {
+    private boolean mayHaveStatesOnlyIn(DataSource primary, DataSource named) {
         boolean isNamedEmpty = false;
         try {
-            isNamedEmpty = StateRows.in(named, jdbc.stateTable()) == StateRows.EMPTY_TABLE;
-            return isNamedEmpty && StateRows.in(own, jdbc.stateTable()) == StateRows.PRESENT;
-        } catch (DataAccessException silent) {
-            log.debug("Could not determine whether a database contains shared states", silent);
+            isNamedEmpty = StateRows.detect(named, jdbc.stateTable()) == StateRows.EMPTY_TABLE;
+            return isNamedEmpty && StateRows.detect(primary, jdbc.stateTable()) == StateRows.PRESENT;
+        } catch (DataAccessException unavailable) {
+            log.debug("Could not determine whether a database contains shared states", unavailable);
             return isNamedEmpty;
         }
     }
 
     private boolean hasStates(DataSource dataSource) {
-        return StateRows.in(dataSource, jdbc.stateTable()) != StateRows.NO_TABLE;
+        return StateRows.detect(dataSource, jdbc.stateTable()) != StateRows.NO_TABLE;
     }
 
     /**

@@ -32,7 +32,7 @@ public final class DeadlockDetectionAutoConfiguration {
             @Qualifier("coordinationLockManager") DistributedLockManager locks,
             CoordinationNode node,
             Channel channel,
-            OwnProcess own) {
+            LocalInstance own) {
         // An application aspect may have wrapped the manager in a proxy
         DistributedLockManager built =
                 AopProxyUtils.getSingletonTarget(locks) instanceof DistributedLockManager target ? target : locks;

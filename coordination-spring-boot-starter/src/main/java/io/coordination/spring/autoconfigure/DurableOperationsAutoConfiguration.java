@@ -59,7 +59,7 @@ public final class DurableOperationsAutoConfiguration {
     @ConditionalOnMissingBean
     DurableOperations coordinationDurableOperations(
             CoordinationProperties properties,
-            OwnProcess own,
+            LocalInstance own,
             ObjectProvider<Journal> journal,
             ObjectProvider<ValueCodec> codec,
             ObjectProvider<AtomicOperationExecutor> executor,
@@ -112,7 +112,7 @@ public final class DurableOperationsAutoConfiguration {
 
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass({DataSource.class, JdbcTemplate.class, DataSourceScriptDatabaseInitializer.class})
-    @Conditional(OneDataSource.class)
+    @Conditional(SingleDataSourceCondition.class)
     @Import(DataSources.class)
     static class Database {
 
@@ -124,17 +124,17 @@ public final class DurableOperationsAutoConfiguration {
                 DataSources databases,
                 ObjectProvider<PlatformTransactionManager> transactions,
                 CoordinationProperties properties,
-                OwnProcess own) {
+                LocalInstance own) {
             DurableOperationProperties durable = properties.operations().durable();
-            boolean isLate = databases.createJournal(durable.table());
+            boolean isCreationDeferred = databases.createJournal(durable.table());
             JdbcJournal journal = new JdbcJournal(
-                    databases.ofApplication(),
+                    databases.forApplication(),
                     transactions.getIfUnique(),
                     new JournalTable(durable.table(), databases.application),
                     own.nodeId(),
                     durable.settings());
             try {
-                if (!isLate) {
+                if (!isCreationDeferred) {
                     journal.check();
                 }
             } catch (IllegalStateException unusable) {
@@ -143,10 +143,10 @@ public final class DurableOperationsAutoConfiguration {
                         "coordination.operations.durable.table",
                         durable.table(),
                         String.valueOf(unusable.getMessage()));
-            } catch (DataAccessException silent) {
+            } catch (DataAccessException unavailable) {
                 log.warn(
                         "The database does not respond. Durable operations cannot begin until it does:" + " {}",
-                        silent.toString());
+                        unavailable.toString());
             }
             return journal;
         }

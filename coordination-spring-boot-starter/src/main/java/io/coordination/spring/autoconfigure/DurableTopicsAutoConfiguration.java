@@ -60,7 +60,7 @@ public final class DurableTopicsAutoConfiguration {
     @Bean(destroyMethod = "close")
     @DependsOnDatabaseInitialization
     JdbcDurableStore coordinationDurableStore(
-            JdbcOutbox outbox, OwnProcess own, ObjectProvider<PlatformTransactionManager> transactions) {
+            JdbcOutbox outbox, LocalInstance own, ObjectProvider<PlatformTransactionManager> transactions) {
         return new JdbcDurableStore(outbox, own.cluster(), SingletonSupplier.of(transactions::getObject)::obtain);
     }
 
@@ -71,7 +71,7 @@ public final class DurableTopicsAutoConfiguration {
             @Qualifier("coordinationDurableTablesInitializer") ObjectProvider<TableInitializerBean> initializer,
             CoordinationProperties properties,
             PayloadCodec codec,
-            OwnProcess own,
+            LocalInstance own,
             ObjectProvider<Channel> channel,
             ObjectProvider<MessageObserver> observers,
             ObjectProvider<DeadLetters> deadLetters,
@@ -84,7 +84,7 @@ public final class DurableTopicsAutoConfiguration {
                 tables.store(),
                 () -> tableProblem(tables, creation),
                 new Observers<>(observers.orderedStream().toList()),
-                CoordinationMessagesAutoConfiguration.lookedUpLate(deadLetters),
+                CoordinationMessagesAutoConfiguration.lazyDeadLetters(deadLetters),
                 CommonConfiguration.virtualThreads("coordination-messages-", environment)
                         .orElseGet(() -> Workers.onDemand("coordination-messages")),
                 own.time(),
@@ -114,7 +114,7 @@ public final class DurableTopicsAutoConfiguration {
     }
 
     private static Optional<String> tableProblem(JdbcDurableStore tables, @Nullable TableInitializerBean creation) {
-        if (creation != null && creation.initializer().isWaiting()) {
+        if (creation != null && creation.initializer().isPending()) {
             throw new CannotGetJdbcConnectionException(
                     "The tables of durable topics will be created as soon as the database responds.");
         }

@@ -36,7 +36,7 @@ final class EnvironmentVariables {
     private final Map<NamedSection, Map<String, Variable>> onlyInVariables = new EnumMap<>(NamedSection.class);
 
     /** The properties under {@code coordination} whose names are written out as in a configuration file. */
-    private final List<ConfigurationProperty> spelt = new ArrayList<>();
+    private final List<ConfigurationProperty> explicitProperties = new ArrayList<>();
 
     /**
      * A variable, the words of the entry that it names, and the property of that entry (null if the entry is a plain
@@ -50,8 +50,8 @@ final class EnvironmentVariables {
     EnvironmentVariables(Iterable<ConfigurationPropertySource> originals) {
         for (ConfigurationPropertySource source : originals) {
             under(PropertyNames.ROOT, source)
-                    .filter(property -> !hasVariables(source) || isSpelt(property))
-                    .forEach(spelt::add);
+                    .filter(property -> !hasVariables(source) || isExplicit(property))
+                    .forEach(explicitProperties::add);
         }
         for (ConfigurationPropertySource source : originals) {
             sources.add(
@@ -88,14 +88,14 @@ final class EnvironmentVariables {
     }
 
     private VariableSource translated(IterableConfigurationPropertySource variables) {
-        List<ConfigurationPropertyName> hidden = new ArrayList<>(ofKubernetes(variables));
-        VariableSource ours = new VariableSource(variables, List.copyOf(hidden), Map.of());
+        List<ConfigurationPropertyName> hidden = new ArrayList<>(kubernetesVariables(variables));
+        VariableSource filtered = new VariableSource(variables, List.copyOf(hidden), Map.of());
         Map<ConfigurationPropertyName, ConfigurationProperty> added = new LinkedHashMap<>();
         for (NamedSection section : NamedSection.values()) {
             hidden.add(section.prefix());
-            under(section.prefix(), ours).filter(EnvironmentVariables::isSpelt).forEach(each -> add(each, added));
-            under(section.prefix(), ours)
-                    .filter(variable -> !isSpelt(variable))
+            under(section.prefix(), filtered).filter(EnvironmentVariables::isExplicit).forEach(each -> add(each, added));
+            under(section.prefix(), filtered)
+                    .filter(variable -> !isExplicit(variable))
                     .map(variable -> parse(section, variable))
                     .filter(Objects::nonNull)
                     // The first variable of an entry determines its key, and releases 0.1 and 0.2 read only single-word
@@ -108,7 +108,7 @@ final class EnvironmentVariables {
     }
 
     /** For a service {@code x}, Kubernetes sets {@code X_PORT=tcp://...}, {@code X_PORT_80_TCP}, {@code X_SERVICE_HOST} and more. */
-    private static List<ConfigurationPropertyName> ofKubernetes(ConfigurationPropertySource variables) {
+    private static List<ConfigurationPropertyName> kubernetesVariables(ConfigurationPropertySource variables) {
         return under(PropertyNames.ROOT, variables)
                 .filter(variable ->
                         variable.getName().getLastElement(Form.UNIFORM).equals("port")
@@ -125,7 +125,7 @@ final class EnvironmentVariables {
         if (!section.hasProperties()) {
             return new Parsed(variable, words, null);
         }
-        List<String> properties = PropertyNames.ofEntries(section);
+        List<String> properties = PropertyNames.entryProperties(section);
         for (int end = 1; end < words.size(); end++) {
             String rest = VariableNames.letters(String.join("", words.subList(end, words.size())));
             for (String property : properties) {
@@ -134,7 +134,7 @@ final class EnvironmentVariables {
                 }
             }
         }
-        refuse(
+        reject(
                 variable,
                 "must end with a name and one of "
                         + String.join(", ", properties).replace('-', '_').toUpperCase(Locale.ROOT) + ".");
@@ -153,7 +153,7 @@ final class EnvironmentVariables {
     private void add(ConfigurationProperty variable, Map<ConfigurationPropertyName, ConfigurationProperty> added) {
         ConfigurationProperty other = added.putIfAbsent(variable.getName(), variable);
         if (other != null && !other.getValue().equals(variable.getValue())) {
-            refuse(variable, "conflicts with the value of " + nameOf(other) + ". Remove one of them.");
+            reject(variable, "conflicts with the value of " + nameOf(other) + ". Remove one of them.");
         }
     }
 
@@ -164,21 +164,21 @@ final class EnvironmentVariables {
     private @Nullable ConfigurationPropertyName entry(NamedSection section, Parsed parsed) {
         String key = String.join(section.separator(), parsed.words()).toLowerCase(Locale.ROOT);
         Variable variable = new Variable(nameOf(parsed.variable()), key);
-        Map<String, ConfigurationPropertyName> entries = speltEntries(section);
-        List<String> fitting = variable.fitting(entries.keySet());
-        if (fitting.isEmpty()) {
+        Map<String, ConfigurationPropertyName> entries = explicitEntries(section);
+        List<String> matching = variable.matching(entries.keySet());
+        if (matching.isEmpty()) {
             Variable first = onlyInVariables
                     .computeIfAbsent(section, any -> new HashMap<>())
                     .computeIfAbsent(identity(section, key), any -> variable);
             return section.prefix().append("[" + first.entry() + "]");
-        } else if (fitting.size() == 1) {
-            return entries.get(fitting.get(0));
-        } else if (fitting.contains(key) && (parsed.words().size() == 1 || !section.hasProperties())) {
+        } else if (matching.size() == 1) {
+            return entries.get(matching.get(0));
+        } else if (matching.contains(key) && (parsed.words().size() == 1 || !section.hasProperties())) {
             return entries.get(key);
         }
-        refuse(
+        reject(
                 parsed.variable(),
-                "matches several names: " + fitting + ". Reference a variable from the intended entry instead, such as ${MY_VARIABLE}.");
+                "matches several names: " + matching + ". Reference a variable from the intended entry instead, such as ${MY_VARIABLE}.");
         return null;
     }
 
@@ -188,11 +188,11 @@ final class EnvironmentVariables {
     }
 
     /** Returns the entries that are written out, by key. */
-    private Map<String, ConfigurationPropertyName> speltEntries(NamedSection section) {
+    private Map<String, ConfigurationPropertyName> explicitEntries(NamedSection section) {
         ConfigurationPropertyName prefix = section.prefix();
         int position = prefix.getNumberOfElements();
         Map<String, ConfigurationPropertyName> entries = new TreeMap<>();
-        spelt.stream()
+        explicitProperties.stream()
                 .map(ConfigurationProperty::getName)
                 .filter(prefix::isAncestorOf)
                 .forEach(
@@ -201,9 +201,9 @@ final class EnvironmentVariables {
     }
 
     /** Records a problem, unless a placeholder references the variable, in which case it may have any name. */
-    private void refuse(ConfigurationProperty variable, String reason) {
+    private void reject(ConfigurationProperty variable, String reason) {
         String name = nameOf(variable);
-        if (spelt.stream().noneMatch(each -> each.getValue().toString().contains("${" + name))) {
+        if (explicitProperties.stream().noneMatch(each -> each.getValue().toString().contains("${" + name))) {
             problems.put(variable.getName(), "The environment variable " + name + " " + reason);
         }
     }
@@ -213,7 +213,7 @@ final class EnvironmentVariables {
     }
 
     /** Containers allow variables such as {@code coordination.locks.names.send-invoices.lease}. */
-    private static boolean isSpelt(ConfigurationProperty variable) {
+    private static boolean isExplicit(ConfigurationProperty variable) {
         return nameOf(variable).contains(".");
     }
 

@@ -35,7 +35,7 @@ public final class ExactlyOnceAutoConfiguration {
             ObjectProvider<Channel> channel,
             CoordinationProperties properties,
             Environment environment,
-            OwnProcess own) {
+            LocalInstance own) {
         String application = Objects.requireNonNullElseGet(
                 properties.jdbc().application(), () -> environment.getProperty("spring.application.name", ""));
         return new InboxSweeper(
@@ -64,7 +64,7 @@ public final class ExactlyOnceAutoConfiguration {
                     properties,
                     members(channel),
                     () -> tables.stream().allMatch(table -> table.initializer().isEmbeddedDatabase()));
-            listeners.forEach(warnings::warnOf);
+            listeners.forEach(warnings::warnAbout);
             sweeper.start(listeners.size());
         });
     }

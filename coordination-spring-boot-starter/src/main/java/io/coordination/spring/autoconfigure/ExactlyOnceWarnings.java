@@ -20,7 +20,7 @@ record ExactlyOnceWarnings(CoordinationProperties properties, List<Member> membe
 
     private static final String LOGGER = "io.coordination.exactly-once.";
 
-    void warnOf(Subscriber<?> listener) {
+    void warnAbout(Subscriber<?> listener) {
         boolean isDurable = properties.messages().publishing().get(listener.topic()) == Publishing.DURABLE;
         String reason = reason(isDurable);
         if (reason != null) {

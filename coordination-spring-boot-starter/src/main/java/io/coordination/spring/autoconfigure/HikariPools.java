@@ -11,14 +11,14 @@ import org.springframework.util.ClassUtils;
 /** Reads the state of HikariCP pools, if HikariCP is on the class path. */
 final class HikariPools {
 
-    private static final boolean IS_THERE =
+    private static final boolean HIKARI_PRESENT =
             ClassUtils.isPresent("com.zaxxer.hikari.HikariDataSource", HikariPools.class.getClassLoader());
 
     private HikariPools() {}
 
     /** Returns whether a connection is available without waiting, or true if that is unknown. */
     static boolean hasConnections(DataSource dataSource) {
-        return !IS_THERE || Pool.hasConnections(dataSource);
+        return !HIKARI_PRESENT || Pool.hasConnections(dataSource);
     }
 
     /** A separate class because HikariCP is optional. */

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  */
 record HostNames(String host, String cluster) {
     private static final Logger log = LoggerFactory.getLogger(HostNames.class);
-    private static final int MOST = 1_024;
+    private static final int MAX_INSTANCES = 1_024;
 
     /** Never closed, because closing any channel of a file releases all of this process's locks on that file. */
     private static final Map<Path, FileChannel> FILES = new HashMap<>();
@@ -35,9 +35,9 @@ record HostNames(String host, String cluster) {
      * Acquires the lowest name that no instance on this machine holds and that the predicate accepts. The predicate
      * runs while the name is locked.
      */
-    NodeName takeLowest(Predicate<String> accepts) {
-        for (int number = 1; number <= MOST; number++) {
-            NodeName name = tryTake(number);
+    NodeName acquireLowest(Predicate<String> accepts) {
+        for (int number = 1; number <= MAX_INSTANCES; number++) {
+            NodeName name = tryAcquire(number);
             if (name == null) {
                 continue;
             }
@@ -61,8 +61,8 @@ record HostNames(String host, String cluster) {
         if (!name.matches()) {
             return false;
         }
-        try (NodeName taken = tryTake(name.group(1) == null ? 1 : Integer.parseInt(name.group(1)))) {
-            return taken != null;
+        try (NodeName acquired = tryAcquire(name.group(1) == null ? 1 : Integer.parseInt(name.group(1)))) {
+            return acquired != null;
         }
     }
 
@@ -76,7 +76,7 @@ record HostNames(String host, String cluster) {
         return new NodeName(number == 1 ? host : host + "." + number, null);
     }
 
-    private @Nullable NodeName tryTake(int number) {
+    private @Nullable NodeName tryAcquire(int number) {
         try {
             FileLock lock = file().tryLock(number, 1, false);
             return lock == null ? null : new NodeName(numbered(number).name(), lock);

@@ -30,7 +30,7 @@ final class InboxSweeper {
     private static final long RECORD_INTERVAL = Duration.ofSeconds(5).toNanos();
 
     /** After an outage of all instances, this delay gives the other instances time to restart and renew their rows. */
-    private static final long FIRST_SWEEP = Duration.ofMinutes(5).toNanos();
+    private static final long FIRST_SWEEP_DELAY = Duration.ofMinutes(5).toNanos();
 
     private static final long HOUR = Duration.ofHours(1).toNanos();
     private static final long CLOSE_TIMEOUT_SECONDS = 2;
@@ -42,7 +42,7 @@ final class InboxSweeper {
     private final Alarm alarm;
 
     private volatile boolean hasListeners;
-    private volatile boolean hasKeptOwnRows;
+    private volatile boolean hasRenewedOwnRows;
     private volatile long sweepAt;
 
     /**
@@ -71,7 +71,7 @@ final class InboxSweeper {
      */
     void start(int listeners) {
         hasListeners = listeners > 0;
-        sweepAt = time.nanos() + FIRST_SWEEP;
+        sweepAt = time.nanos() + FIRST_SWEEP_DELAY;
         alarm.ringNoLaterThan(hasListeners ? time.nanos() : sweepAt);
     }
 
@@ -85,8 +85,8 @@ final class InboxSweeper {
     }
 
     private void run() {
-        if (!hasKeptOwnRows) {
-            hasKeptOwnRows = tryEach(InboxCleanup::keepOwnRows, Level.DEBUG);
+        if (!hasRenewedOwnRows) {
+            hasRenewedOwnRows = tryEach(InboxCleanup::keepOwnRows, Level.DEBUG);
         }
         tryEach(InboxCleanup::recordNewRows, Level.DEBUG);
         if (time.nanos() - sweepAt >= 0) {
@@ -96,12 +96,12 @@ final class InboxSweeper {
         alarm.ringNoLaterThan(hasListeners ? time.nanos() + RECORD_INTERVAL : sweepAt);
     }
 
-    private boolean tryEach(Consumer<InboxCleanup> step, Level ofFailure) {
+    private boolean tryEach(Consumer<InboxCleanup> step, Level failureLevel) {
         try {
             cleanups.obtain().forEach(step);
             return true;
         } catch (RuntimeException failure) {
-            log.atLevel(ofFailure).log("The inbox cleanup failed and will be retried: {}", failure.toString());
+            log.atLevel(failureLevel).log("The inbox cleanup failed and will be retried: {}", failure.toString());
             return false;
         }
     }

@@ -35,16 +35,16 @@ record JdbcAddress(
             "jdbc:h2:", new KnownDriver("org.h2.Driver", "com.h2database:h2"));
 
     /** Returns an exception that fails startup. It does not include the URL, which may contain a password. */
-    static InvalidConfigurationPropertyValueException refusal(String reason) {
+    static InvalidConfigurationPropertyValueException configurationError(String reason) {
         return new InvalidConfigurationPropertyValueException("coordination.store", "jdbc", reason);
     }
 
     /** Returns an unpooled data source, because the lock store manages its few connections itself. */
     DataSource dataSource() {
-        Properties all = new Properties();
-        all.putAll(NetworkTimeout.ofLogin(url));
-        all.putAll(properties);
-        SimpleDriverDataSource direct = new SimpleDriverDataSource(driver(), url, all);
+        Properties driverProperties = new Properties();
+        driverProperties.putAll(NetworkTimeout.ofLogin(url));
+        driverProperties.putAll(properties);
+        SimpleDriverDataSource direct = new SimpleDriverDataSource(driver(), url, driverProperties);
         direct.setUsername(user);
         direct.setPassword(password);
         return direct;
@@ -62,14 +62,14 @@ record JdbcAddress(
         try {
             return DriverManager.getDriver(url);
         } catch (SQLException unknown) {
-            throw refusal("No JDBC driver accepts spring.datasource.url. Set it to a URL such as"
+            throw configurationError("No JDBC driver accepts spring.datasource.url. Set it to a URL such as"
                     + " jdbc:postgresql://host/database, or add its driver.");
         }
     }
 
     private static Driver load(KnownDriver driver) {
         if (!ClassUtils.isPresent(driver.className(), null)) {
-            throw refusal("Locks use JDBC alongside R2DBC, but the JDBC driver is missing. Add the dependency " + driver.dependency() + ".");
+            throw configurationError("Locks use JDBC alongside R2DBC, but the JDBC driver is missing. Add the dependency " + driver.dependency() + ".");
         }
         return BeanUtils.instantiateClass(ClassUtils.resolveClassName(driver.className(), null), Driver.class);
     }

@@ -54,18 +54,18 @@ public final class JdbcFencingAutoConfiguration {
     }
 
     @Bean
-    @Conditional(OneDataSource.class)
+    @Conditional(SingleDataSourceCondition.class)
     @ConditionalOnMissingBean(name = "coordinationFenceTableInitializer")
     TableInitializerBean coordinationFenceTableInitializer(DataSources databases) {
         return new TableInitializerBean(databases.initializer(Table.FENCE, databases.named()));
     }
 
     @Bean
-    @Conditional(OneDataSource.class)
+    @Conditional(SingleDataSourceCondition.class)
     @ConditionalOnMissingBean
     @DependsOnDatabaseInitialization
     JdbcFencingGuard coordinationJdbcFencingGuard(DataSources databases) {
         FenceTable table = new FenceTable(databases.jdbc.fenceTable(), databases.application);
-        return new JdbcFencingGuard(databases.ofTransactions(Table.FENCE), table);
+        return new JdbcFencingGuard(databases.forTransactions(Table.FENCE), table);
     }
 }

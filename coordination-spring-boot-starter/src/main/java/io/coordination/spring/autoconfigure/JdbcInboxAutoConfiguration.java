@@ -32,7 +32,7 @@ import org.springframework.transaction.PlatformTransactionManager;
     PlatformTransactionManager.class,
     DataSourceScriptDatabaseInitializer.class
 })
-@Conditional(OneDataSource.class)
+@Conditional(SingleDataSourceCondition.class)
 @ConditionalOnSingleCandidate(PlatformTransactionManager.class)
 @ConditionalOnMissingBean(Inbox.class)
 @Import({CommonConfiguration.class, DataSources.class})
@@ -46,8 +46,8 @@ public final class JdbcInboxAutoConfiguration {
 
     @Bean
     @DependsOnDatabaseInitialization
-    JdbcInbox coordinationJdbcInbox(DataSources databases, PlatformTransactionManager transactions, OwnProcess own) {
+    JdbcInbox coordinationJdbcInbox(DataSources databases, PlatformTransactionManager transactions, LocalInstance own) {
         InboxTable table = new InboxTable(databases.jdbc.inboxTable());
-        return new JdbcInbox(databases.ofTransactions(Table.INBOX), transactions, own.nodeId(), table);
+        return new JdbcInbox(databases.forTransactions(Table.INBOX), transactions, own.nodeId(), table);
     }
 }

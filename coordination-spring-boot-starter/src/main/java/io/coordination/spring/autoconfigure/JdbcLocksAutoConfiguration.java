@@ -90,7 +90,7 @@ public final class JdbcLocksAutoConfiguration {
     @Bean(destroyMethod = "close")
     @DependsOnDatabaseInitialization
     LockConnections coordinationLockConnections(DataSources databases) {
-        databases.createLocks();
+        databases.createLockTable();
         return LockConnections.of(databases);
     }
 
@@ -99,7 +99,7 @@ public final class JdbcLocksAutoConfiguration {
             DataSources databases,
             LockConnections connections,
             ListableBeanFactory beans,
-            OwnProcess own,
+            LocalInstance own,
             ObjectProvider<Channel> channel) {
         // Discovered links are not sufficient, because they may not include every instance that shares the locks
         Channel links =
@@ -116,16 +116,16 @@ public final class JdbcLocksAutoConfiguration {
             ObjectProvider<NodeIdClaim> claims) {
         LockTable table = databases.lockTable();
         JdbcLeaseStore store =
-                new JdbcLeaseStore(connections.statements(), table, DataSources.PATIENCE, wakeUps.shared());
-        Optional<RuntimeException> away = claims.stream()
+                new JdbcLeaseStore(connections.statements(), table, DataSources.DATABASE_TIMEOUT, wakeUps.shared());
+        Optional<RuntimeException> outage = claims.stream()
                 .flatMap(claim -> claim.failure().stream())
-                .filter(TableInitializer::isAway)
+                .filter(TableInitializer::isConnectionFailure)
                 .findAny();
-        if (away.isPresent()) {
-            warnOfOutage(NestedExceptionUtils.getMostSpecificCause(away.get()));
+        if (outage.isPresent()) {
+            warnAboutOutage(NestedExceptionUtils.getMostSpecificCause(outage.get()));
             return store;
         }
-        boolean isLate = databases.lockTableInitializer().isLate();
+        boolean isCreationDeferred = databases.lockTableInitializer().isDeferred();
         try {
             store.check();
             String warning = store.warning();
@@ -133,37 +133,37 @@ public final class JdbcLocksAutoConfiguration {
                 log.warn(warning);
             }
         } catch (IllegalStateException missing) {
-            if (isLate) {
+            if (isCreationDeferred) {
                 log.warn("Locks cannot be granted yet: {}", missing.getMessage());
             } else {
                 throw new InvalidConfigurationPropertyValueException(
                         "coordination.jdbc.lock-table", table.name(), String.valueOf(missing.getMessage()));
             }
         } catch (SQLException | DataAccessException unavailable) {
-            warnOfOutage(unavailable);
+            warnAboutOutage(unavailable);
         }
         return store;
     }
 
-    private static void warnOfOutage(Throwable failure) {
+    private static void warnAboutOutage(Throwable failure) {
         log.warn("The database does not respond, and no lock is granted until it does: {}", failure.toString());
     }
 
     @Bean(destroyMethod = "close")
-    PolledLeaseStore coordinationPolledLeaseStore(JdbcLeaseStore store, JdbcWakeUps wakeUps, OwnProcess own) {
+    PolledLeaseStore coordinationPolledLeaseStore(JdbcLeaseStore store, JdbcWakeUps wakeUps, LocalInstance own) {
         return new PolledLeaseStore(
                 store, store::free, wakeUps.shared(), "coordination-free-locks", own.time(), own.scheduler());
     }
 
     @Bean(destroyMethod = "close")
-    ThreadedLeaseStore coordinationLeaseStore(PolledLeaseStore store, OwnProcess own) {
-        return new ThreadedLeaseStore(store, "coordination-jdbc", DataSources.PATIENCE, own.time(), own.scheduler());
+    ThreadedLeaseStore coordinationLeaseStore(PolledLeaseStore store, LocalInstance own) {
+        return new ThreadedLeaseStore(store, "coordination-jdbc", DataSources.DATABASE_TIMEOUT, own.time(), own.scheduler());
     }
 
     /** Removes old rows, because many applications lock keys that are never used again. */
     @Bean(destroyMethod = "close")
     @Lazy(false)
-    LockTableSweeper coordinationLockTableSweeper(JdbcLeaseStore store, OwnProcess own) {
+    LockTableSweeper coordinationLockTableSweeper(JdbcLeaseStore store, LocalInstance own) {
         return new LockTableSweeper(store, own);
     }
 
@@ -182,7 +182,7 @@ public final class JdbcLocksAutoConfiguration {
                 connections.statements(),
                 databases.lockTable(),
                 ClusterName.of(properties, environment),
-                DataSources.PATIENCE);
+                DataSources.DATABASE_TIMEOUT);
     }
 
     @Bean
@@ -204,9 +204,9 @@ public final class JdbcLocksAutoConfiguration {
         }
         if (wakeUps.mayBePostgres()) {
             return FallbackMailbox.withoutListening(
-                    connections.statements(), table, DataSources.PATIENCE, databases::createMailbox);
+                    connections.statements(), table, DataSources.DATABASE_TIMEOUT, databases::createMailbox);
         }
         databases.createMailbox();
-        return new TableMailbox(connections.statements(), table, DataSources.PATIENCE);
+        return new TableMailbox(connections.statements(), table, DataSources.DATABASE_TIMEOUT);
     }
 }

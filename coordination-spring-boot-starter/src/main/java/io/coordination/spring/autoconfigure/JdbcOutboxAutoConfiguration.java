@@ -37,7 +37,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
  */
 @AutoConfiguration(afterName = {BootNames.DATA_SOURCE_3, BootNames.DATA_SOURCE_4})
 @ConditionalOnClass({DataSource.class, JdbcTemplate.class, DataSourceScriptDatabaseInitializer.class})
-@Conditional({JdbcOutboxAutoConfiguration.OnDurableTopic.class, OneDataSource.class})
+@Conditional({JdbcOutboxAutoConfiguration.OnDurableTopic.class, SingleDataSourceCondition.class})
 @ConditionalOnMissingBean(Outbox.class)
 @EnableConfigurationProperties(CoordinationProperties.class)
 @Import({CommonConfiguration.class, DataSources.class})
@@ -47,12 +47,12 @@ public final class JdbcOutboxAutoConfiguration {
 
     @Bean
     TableInitializerBean coordinationOutboxTableInitializer(DataSources databases) {
-        return new TableInitializerBean(databases.initializer(Table.OUTBOX, databases.ofApplication()));
+        return new TableInitializerBean(databases.initializer(Table.OUTBOX, databases.forApplication()));
     }
 
     @Bean
     TableInitializerBean coordinationDurableTablesInitializer(DataSources databases) {
-        return new TableInitializerBean(databases.initializer(Table.DURABLE, databases.ofApplication()));
+        return new TableInitializerBean(databases.initializer(Table.DURABLE, databases.forApplication()));
     }
 
     @Bean
@@ -60,21 +60,21 @@ public final class JdbcOutboxAutoConfiguration {
     JdbcOutbox coordinationOutbox(
             @Qualifier("coordinationOutboxTableInitializer") TableInitializerBean table,
             DataSources databases,
-            OwnProcess own) {
+            LocalInstance own) {
         String name = databases.jdbc.outboxTable();
         JdbcOutbox outbox = new JdbcOutbox(
                 table.initializer().dataSource(), new OutboxTable(name, databases.application), own.cluster());
         try {
             Map<?, ?> unused = outbox.owners();
         } catch (IllegalStateException missing) {
-            if (!table.initializer().isLate()) {
+            if (!table.initializer().isDeferred()) {
                 throw new InvalidConfigurationPropertyValueException(
                         "coordination.jdbc.outbox-table", name, String.valueOf(missing.getMessage()));
             }
-        } catch (DataAccessException silent) {
+        } catch (DataAccessException unavailable) {
             log.warn(
                     "The database does not respond. Durable messages cannot be published until it" + " does: {}",
-                    silent.toString());
+                    unavailable.toString());
         }
         return outbox;
     }

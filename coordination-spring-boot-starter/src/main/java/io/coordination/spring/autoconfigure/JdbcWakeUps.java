@@ -29,7 +29,7 @@ record JdbcWakeUps(SharedWakeUps shared, @Nullable PostgresWakeUps postgres, boo
         }
         if (mayBePostgres && ClassUtils.isPresent("org.postgresql.PGConnection", JdbcWakeUps.class.getClassLoader())) {
             PostgresWakeUps postgres =
-                    new PostgresWakeUps(connections.statements(), connections.dedicated(), self, DataSources.PATIENCE);
+                    new PostgresWakeUps(connections.statements(), connections.dedicated(), self, DataSources.DATABASE_TIMEOUT);
             return new JdbcWakeUps(postgres.wakeUps(), postgres, true);
         }
         return new JdbcWakeUps(SharedWakeUps.partial(self), null, mayBePostgres);

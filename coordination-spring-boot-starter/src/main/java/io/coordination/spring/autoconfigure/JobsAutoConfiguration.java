@@ -67,7 +67,7 @@ public final class JobsAutoConfiguration {
 
     @Bean
     JobRegistry coordinationJobs(
-            ObjectProvider<JobStore> stores, ObjectProvider<CoordinationNode> node, OwnProcess own) {
+            ObjectProvider<JobStore> stores, ObjectProvider<CoordinationNode> node, LocalInstance own) {
         return new JobRegistry(
                 () -> stores.getIfAvailable(() -> inMemory(node.getObject())),
                 own.nodeId(),
@@ -119,10 +119,10 @@ public final class JobsAutoConfiguration {
      */
     @Bean
     ApplicationListener<ContextClosedEvent> coordinationJobsStopper(JobRegistry jobs, ApplicationContext context) {
-        return new StopAtClose(jobs, context);
+        return new StopJobsOnCloseListener(jobs, context);
     }
 
-    private record StopAtClose(JobRegistry jobs, ApplicationContext context)
+    private record StopJobsOnCloseListener(JobRegistry jobs, ApplicationContext context)
             implements ApplicationListener<ContextClosedEvent>, Ordered {
 
         @Override
@@ -157,8 +157,8 @@ public final class JobsAutoConfiguration {
             JdbcJobStore store = new JdbcJobStore(
                     connections.statements(),
                     new JobTable(databases.jdbc.jobTable(), databases.application),
-                    DataSources.PATIENCE);
-            return new FallbackJobStore(store, table::isWaiting, TIME);
+                    DataSources.DATABASE_TIMEOUT);
+            return new FallbackJobStore(store, table::isPending, TIME);
         }
     }
 
@@ -187,7 +187,7 @@ public final class JobsAutoConfiguration {
         @Bean
         @Lazy(false)
         @ConditionalOnMissingBean
-        JobStore coordinationJobStore(OwnProcess own, PeerGroup group, Channel channel, PeerLeaseStore leases) {
+        JobStore coordinationJobStore(LocalInstance own, PeerGroup group, Channel channel, PeerLeaseStore leases) {
             return new PeerJobStore(
                     own.id(), group, channel, () -> leases.state() == PeerState.READY, TIME, new SystemScheduler(TIME));
         }

@@ -24,8 +24,8 @@ import org.springframework.context.ApplicationEventPublisher;
  */
 final class LeadershipEvents {
 
-    private static final long SHORTEST_DELAY = TimeUnit.MILLISECONDS.toNanos(100);
-    private static final long LONGEST_DELAY = TimeUnit.SECONDS.toNanos(1);
+    private static final long MIN_DELAY = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long MAX_DELAY = TimeUnit.SECONDS.toNanos(1);
 
     private final String group;
     private final long overtakeAfter;
@@ -44,17 +44,17 @@ final class LeadershipEvents {
 
     LeadershipEvents(String group, Duration stopWithin, ApplicationEventPublisher publisher) {
         this.group = group;
-        this.overtakeAfter = Math.max(SHORTEST_DELAY, Math.min(LONGEST_DELAY, stopWithin.toNanos() / 2));
+        this.overtakeAfter = Math.max(MIN_DELAY, Math.min(MAX_DELAY, stopWithin.toNanos() / 2));
         this.publisher = publisher;
     }
 
     /** Registers two listeners, which the coordinator calls independently of each other. */
     void watch(InstanceCoordinator coordinator) {
-        coordinator.watch(new InOrder());
-        coordinator.watch(new Overtaking());
+        coordinator.watch(new InOrderListener());
+        coordinator.watch(new OvertakingListener());
     }
 
-    private final class InOrder implements LeadershipListener {
+    private final class InOrderListener implements LeadershipListener {
 
         @Override
         public void elected(Leadership leadership) {
@@ -78,14 +78,14 @@ final class LeadershipEvents {
         }
 
         @Override
-        public void changed(String of, @Nullable Leader leader) {
-            if (of.equals(group)) {
+        public void changed(String changedGroup, @Nullable Leader leader) {
+            if (changedGroup.equals(group)) {
                 publisher.publishEvent(new LeaderChanged(group, leader));
             }
         }
     }
 
-    private final class Overtaking implements LeadershipListener {
+    private final class OvertakingListener implements LeadershipListener {
 
         @Override
         public void revoked(Leadership leadership) {
@@ -94,7 +94,7 @@ final class LeadershipEvents {
             }
             lock.lock();
             try {
-                if (!comesUpInTime(leadership.term().value())) {
+                if (!awaitInOrderRevocation(leadership.term().value())) {
                     publisher.publishEvent(new LeadershipRevoked(leadership));
                 }
             } catch (InterruptedException interrupted) {
@@ -104,10 +104,10 @@ final class LeadershipEvents {
             }
         }
 
-        private boolean comesUpInTime(long term) throws InterruptedException {
-            long left = overtakeAfter;
-            while (lastRevoked < term && left > 0) {
-                left = advanced.awaitNanos(left);
+        private boolean awaitInOrderRevocation(long term) throws InterruptedException {
+            long remainingNanos = overtakeAfter;
+            while (lastRevoked < term && remainingNanos > 0) {
+                remainingNanos = advanced.awaitNanos(remainingNanos);
             }
             return lastRevoked >= term;
         }

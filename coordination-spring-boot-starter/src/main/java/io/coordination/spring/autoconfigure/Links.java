@@ -99,7 +99,7 @@ final class Links {
         List<String> plain = members.entrySet().stream()
                 .filter(member -> !member.getKey().equals(self))
                 .map(Map.Entry::getValue)
-                .filter(address -> "ws".equals(address.getScheme()) && !isThisMachine(address.getHost()))
+                .filter(address -> "ws".equals(address.getScheme()) && !isLoopback(address.getHost()))
                 .map(URI::toString)
                 .toList();
         if (!plain.isEmpty()) {
@@ -110,7 +110,7 @@ final class Links {
     }
 
     // Avoids resolving host names, which can be slow at startup
-    private static boolean isThisMachine(String host) {
+    private static boolean isLoopback(String host) {
         if (host.equals("localhost")) {
             return true;
         }

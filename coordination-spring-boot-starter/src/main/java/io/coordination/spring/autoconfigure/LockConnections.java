@@ -14,7 +14,7 @@ record LockConnections(DedicatedConnections dedicated, DataSource statements) im
 
     static LockConnections of(DataSources databases) {
         DedicatedConnections dedicated = new DedicatedConnections(databases.named(), databases.lockTable());
-        return new LockConnections(dedicated, databases.isSetAsideForLocks() ? databases.named() : dedicated);
+        return new LockConnections(dedicated, databases.isDedicatedToLocks() ? databases.named() : dedicated);
     }
 
     @Override

@@ -16,7 +16,7 @@ final class LockTableSweeper implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
 
-    private static final Duration AGE = Duration.ofDays(1);
+    private static final Duration RETENTION = Duration.ofDays(1);
     private static final long HOUR = Duration.ofHours(1).toNanos();
 
     private final JdbcLeaseStore store;
@@ -24,7 +24,7 @@ final class LockTableSweeper implements AutoCloseable {
     private final Executor worker = Workers.onDemand("coordination-sweeper");
     private final Alarm alarm;
 
-    LockTableSweeper(JdbcLeaseStore store, OwnProcess own) {
+    LockTableSweeper(JdbcLeaseStore store, LocalInstance own) {
         this.store = store;
         this.time = own.time();
         this.alarm = new Alarm(own.scheduler(), () -> {
@@ -40,13 +40,13 @@ final class LockTableSweeper implements AutoCloseable {
     }
 
     private void scheduleNext() {
-        long pause = HOUR / 2 + ThreadLocalRandom.current().nextLong(HOUR);
-        alarm.ringNoLaterThan(time.nanos() + pause);
+        long delay = HOUR / 2 + ThreadLocalRandom.current().nextLong(HOUR);
+        alarm.ringNoLaterThan(time.nanos() + delay);
     }
 
     private void sweep() {
         try {
-            log.debug("Deleted {} lock rows that had been unused for a day", store.sweep(AGE));
+            log.debug("Deleted {} lock rows that had been unused for a day", store.sweep(RETENTION));
         } catch (SQLException e) {
             log.warn("Old lock rows could not be deleted; retrying in about an hour: {}", e.toString());
         }

@@ -78,14 +78,14 @@ public record MessageProperties(
             this(concurrency, attempts, firstBackoff, longestBackoff, timeout, Publishing.NOW);
         }
 
-        SubscriberOptions over(SubscriberOptions said) {
+        SubscriberOptions applyTo(SubscriberOptions declared) {
             return new SubscriberOptions(
-                    concurrency == null ? said.concurrency() : concurrency,
-                    attempts == null ? said.attempts() : attempts,
-                    firstBackoff == null ? said.firstBackoff() : firstBackoff,
-                    longestBackoff == null ? said.longestBackoff() : longestBackoff,
-                    timeout == null ? said.timeout() : timeout,
-                    said.inbox());
+                    concurrency == null ? declared.concurrency() : concurrency,
+                    attempts == null ? declared.attempts() : attempts,
+                    firstBackoff == null ? declared.firstBackoff() : firstBackoff,
+                    longestBackoff == null ? declared.longestBackoff() : longestBackoff,
+                    timeout == null ? declared.timeout() : timeout,
+                    declared.inbox());
         }
     }
 

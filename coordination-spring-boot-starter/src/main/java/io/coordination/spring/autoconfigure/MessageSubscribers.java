@@ -28,7 +28,7 @@ final class MessageSubscribers implements SubscriberRegistry {
     private static final Logger log = LoggerFactory.getLogger(MessageSubscribers.class);
 
     /** Twice the time that an instance waits for links before it starts on its own. */
-    private static final long JOIN_SECONDS = 10;
+    private static final long JOIN_TIMEOUT_SECONDS = 10;
 
     private final ObjectProvider<CrossInstanceSynchronizer> synchronizers;
     private final ObjectProvider<Subscriber<?>> beans;
@@ -56,7 +56,7 @@ final class MessageSubscribers implements SubscriberRegistry {
 
     @Override
     public @Nullable String objectionToOnce(String topic) {
-        return once.objection(topic);
+        return once.findProblem(topic);
     }
 
     /**
@@ -87,37 +87,37 @@ final class MessageSubscribers implements SubscriberRegistry {
     /**
      * Registers the subscribers and starts the synchronizer.
      *
-     * @param isApart whether other instances exist but this instance has no links to them
+     * @param isIsolated whether other instances exist but this instance has no links to them
      */
-    void start(boolean isApart, @Nullable PayloadCodec codec) {
+    void start(boolean isIsolated, @Nullable PayloadCodec codec) {
         beans.orderedStream().forEach(this::addBean);
         topics.check(subscribers.stream().map(Subscriber::topic).collect(Collectors.toSet()));
         // An application without subscribers may have several synchronizers
         CrossInstanceSynchronizer synchronizer = hasAny() ? synchronizers.getObject() : synchronizers.getIfUnique();
         if (synchronizer != null) {
-            subscribers.forEach(subscriber -> synchronizer.subscribe(topics.configured(subscriber)));
+            subscribers.forEach(subscriber -> synchronizer.subscribe(topics.configure(subscriber)));
             synchronizer.start();
             started = synchronizer;
         }
         if (hasAny()
-                && !joined.completeOnTimeout(false, JOIN_SECONDS, TimeUnit.SECONDS)
+                && !joined.completeOnTimeout(false, JOIN_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                         .join()) {
             log.warn(
                     "This instance has not joined the others within {} s." + " It is starting anyway, and may miss messages until it has joined." + " See /actuator/coordination for its links.",
-                    JOIN_SECONDS);
+                    JOIN_TIMEOUT_SECONDS);
         }
-        if (isApart && hasAny()) {
+        if (isIsolated && hasAny()) {
             log.warn(
                     "Messages reach only this instance, because it knows of no other instances." + " Keep coordination.peers.enabled on, list the instances in" + " coordination.peers.members, or ignore this warning if there is only one instance.");
         }
-        warnOfSeveralTypes(codec);
+        warnAboutAmbiguousTypes(codec);
     }
 
     private void addBean(Subscriber<?> subscriber) {
-        String objection =
-                subscriber.handler() instanceof OncePerApplication ? once.objection(subscriber.topic()) : null;
-        if (objection != null) {
-            throw new IllegalStateException("The subscriber \"" + subscriber.name() + "\" cannot start: " + objection);
+        String problem =
+                subscriber.handler() instanceof OncePerApplication ? once.findProblem(subscriber.topic()) : null;
+        if (problem != null) {
+            throw new IllegalStateException("The subscriber \"" + subscriber.name() + "\" cannot start: " + problem);
         }
         subscribers.add(subscriber);
     }
@@ -130,22 +130,22 @@ final class MessageSubscribers implements SubscriberRegistry {
     }
 
     /** Warns about topics whose payload types cannot be distinguished, because a payload does not include its type. */
-    private void warnOfSeveralTypes(@Nullable PayloadCodec codec) {
-        Map<String, Set<Class<?>>> typesOfTopics = new TreeMap<>();
+    private void warnAboutAmbiguousTypes(@Nullable PayloadCodec codec) {
+        Map<String, Set<Class<?>>> typesByTopic = new TreeMap<>();
         for (Subscriber<?> subscriber : subscribers) {
             if (subscriber.type() instanceof Class<?> type && type.isRecord()) {
-                typesOfTopics
+                typesByTopic
                         .computeIfAbsent(subscriber.topic(), topic -> new HashSet<>())
                         .add(type);
             }
         }
-        typesOfTopics
+        typesByTopic
                 .values()
                 .removeIf(types -> types.stream()
-                        .allMatch(one -> types.stream()
-                                .allMatch(other ->
-                                        one == other || codec != null && codec.otherKind(one, other) != null)));
-        typesOfTopics.forEach((topic, types) -> log.warn(
+                        .allMatch(first -> types.stream()
+                                .allMatch(second ->
+                                        first == second || codec != null && codec.otherKind(first, second) != null)));
+        typesByTopic.forEach((topic, types) -> log.warn(
                 "Listeners of the topic \"{}\" declare the types {}, which cannot be distinguished by" + " their properties. A listener may receive messages of another type and read them as" + " its own. Use a topic for each type, or a common interface with @JsonTypeInfo.",
                 topic,
                 types.stream().map(Class::getName).sorted().toList()));

@@ -12,21 +12,21 @@ final class NamedBean {
     private NamedBean() {}
 
     static <T> T of(Class<T> type, String property, @Nullable String name, ListableBeanFactory beans) {
-        String known = String.join(", ", List.of(beans.getBeanNamesForType(type)));
+        String candidates = String.join(", ", List.of(beans.getBeanNamesForType(type)));
         if (name == null) {
             try {
                 return beans.getBean(type);
-            } catch (NoUniqueBeanDefinitionException several) {
+            } catch (NoUniqueBeanDefinitionException ambiguous) {
                 throw new InvalidConfigurationPropertyValueException(
                         property,
                         null,
-                        "There are several beans of type " + type.getSimpleName() + ", and none is primary: " + known
+                        "There are several beans of type " + type.getSimpleName() + ", and none is primary: " + candidates
                                 + ". Name one of them.");
             }
         }
         if (!List.of(beans.getBeanNamesForType(type)).contains(name)) {
             throw new InvalidConfigurationPropertyValueException(
-                    property, name, "No " + type.getSimpleName() + " bean has this name. Available beans: " + known + ".");
+                    property, name, "No " + type.getSimpleName() + " bean has this name. Available beans: " + candidates + ".");
         }
         return beans.getBean(name, type);
     }

@@ -26,7 +26,7 @@ final class NodeIdClaim implements SmartLifecycle, AutoCloseable {
     private final Registry registry;
     private final NodeIdReservations reservations;
     private final String claimant = new SecureNonces().hex();
-    private final CountDownLatch ended = new CountDownLatch(1);
+    private final CountDownLatch closed = new CountDownLatch(1);
     private volatile @Nullable Thread renewer;
     private volatile @Nullable RuntimeException failure;
 
@@ -41,7 +41,7 @@ final class NodeIdClaim implements SmartLifecycle, AutoCloseable {
     NodeName take(HostNames names) {
         NodeIdSearch search = new NodeIdSearch(registry, reservations, claimant, names::isFree);
         try {
-            NodeName name = names.takeLowest(search::reserve);
+            NodeName name = names.acquireLowest(search::reserve);
             Thread thread = new Thread(() -> keepReserved(name.name()), "coordination-node-id");
             thread.setDaemon(true);
             thread.start();
@@ -53,7 +53,7 @@ final class NodeIdClaim implements SmartLifecycle, AutoCloseable {
             // A node id cannot change later, so if a collision is likely, working links matter more than a stable name
             return search.isHostNameShared() || names.isLocalhost()
                     ? names.numbered(ThreadLocalRandom.current().nextInt(100_000_000, 1_000_000_000))
-                    : names.takeLowest(name -> true);
+                    : names.acquireLowest(name -> true);
         }
     }
 
@@ -67,16 +67,16 @@ final class NodeIdClaim implements SmartLifecycle, AutoCloseable {
 
     private void keepReserved(String nodeId) {
         try {
-            while (!ended.await(RENEWAL_MILLIS, TimeUnit.MILLISECONDS)) {
-                quietly(() -> reservations.reserve(nodeId, claimant, NodeIdSearch.RESERVATION_LIFETIME));
+            while (!closed.await(RENEWAL_MILLIS, TimeUnit.MILLISECONDS)) {
+                runQuietly(() -> reservations.reserve(nodeId, claimant, NodeIdSearch.RESERVATION_LIFETIME));
             }
-            quietly(() -> reservations.release(nodeId, claimant));
+            runQuietly(() -> reservations.release(nodeId, claimant));
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private static void quietly(Runnable call) {
+    private static void runQuietly(Runnable call) {
         try {
             call.run();
         } catch (RuntimeException unavailable) {
@@ -106,7 +106,7 @@ final class NodeIdClaim implements SmartLifecycle, AutoCloseable {
     /** Releases the reservation. */
     @Override
     public void close() {
-        ended.countDown();
+        closed.countDown();
         Thread thread = renewer;
         try {
             if (thread != null) {

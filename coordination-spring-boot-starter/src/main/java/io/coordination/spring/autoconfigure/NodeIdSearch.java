@@ -23,32 +23,32 @@ final class NodeIdSearch {
     static final Duration RESERVATION_LIFETIME = Duration.ofSeconds(4);
 
     /** A running instance renews its registration while at least 4 s remain. */
-    private static final long ABOUT_TO_EXPIRE_MICROS = TimeUnit.SECONDS.toMicros(1);
+    private static final long EXPIRY_MARGIN_MICROS = TimeUnit.SECONDS.toMicros(1);
 
     /** Limits the wait, because registrations in a large cluster last longer than startup can afford to wait. */
     private static final long TIMEOUT = TimeUnit.SECONDS.toNanos(5);
 
-    private static final long PAUSE = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long POLL_INTERVAL = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final Registry registry;
     private final NodeIdReservations reservations;
     private final String claimant;
-    private final Predicate<String> isOfAnotherMachine;
+    private final Predicate<String> isOnAnotherMachine;
     private @Nullable List<Entry> registered;
     private boolean isHostNameShared;
 
     /**
      * Creates a search.
      *
-     * @param isOfAnotherMachine tests whether a node id is derived from this host name but not held by any instance on
+     * @param isOnAnotherMachine tests whether a node id is derived from this host name but not held by any instance on
      *     this machine
      */
     NodeIdSearch(
-            Registry registry, NodeIdReservations reservations, String claimant, Predicate<String> isOfAnotherMachine) {
+            Registry registry, NodeIdReservations reservations, String claimant, Predicate<String> isOnAnotherMachine) {
         this.registry = registry;
         this.reservations = reservations;
         this.claimant = claimant;
-        this.isOfAnotherMachine = isOfAnotherMachine;
+        this.isOnAnotherMachine = isOnAnotherMachine;
     }
 
     /** Returns whether an instance on another machine was seen running under this host name. */
@@ -68,7 +68,7 @@ final class NodeIdSearch {
             boolean isOwn = reservation.claimant().equals(claimant);
             readRegistry(nodeId);
             long now = reservation.until() - RESERVATION_LIFETIME.toNanos() / 1_000;
-            if (isOwn && !isRegistered(nodeId, now + ABOUT_TO_EXPIRE_MICROS)) {
+            if (isOwn && !isRegistered(nodeId, now + EXPIRY_MARGIN_MICROS)) {
                 return true;
             }
             isHostNameShared |= !isOwn && previous != null && !previous.equals(reservation);
@@ -80,7 +80,7 @@ final class NodeIdSearch {
                 return isOwn;
             }
             previous = reservation;
-            LockSupport.parkNanos(PAUSE);
+            LockSupport.parkNanos(POLL_INTERVAL);
         }
     }
 
@@ -91,12 +91,12 @@ final class NodeIdSearch {
                 && registered.stream()
                         .filter(entry -> !before.contains(entry))
                         .map(entry -> entry.process().nodeId())
-                        .anyMatch(renewed -> renewed.equals(wanted) || isOfAnotherMachine.test(renewed));
+                        .anyMatch(renewed -> renewed.equals(wanted) || isOnAnotherMachine.test(renewed));
     }
 
-    private boolean isRegistered(String nodeId, long beyond) {
+    private boolean isRegistered(String nodeId, long minExpiry) {
         return registered != null
                 && registered.stream()
-                        .anyMatch(entry -> entry.process().nodeId().equals(nodeId) && entry.until() > beyond);
+                        .anyMatch(entry -> entry.process().nodeId().equals(nodeId) && entry.until() > minExpiry);
     }
 }

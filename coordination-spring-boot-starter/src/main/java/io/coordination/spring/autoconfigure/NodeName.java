@@ -24,7 +24,7 @@ record NodeName(String name, @Nullable FileLock lock) implements AutoCloseable {
      * Returns the host name. The environment is checked first, because containers provide the name there and the
      * resolver may block on a DNS server.
      */
-    static String ofThisMachine(Map<String, String> environment) {
+    static String localHostName(Map<String, String> environment) {
         for (String variable : List.of("HOSTNAME", "COMPUTERNAME")) {
             String name = environment.get(variable);
             if (StringUtils.hasText(name)) {
@@ -33,7 +33,7 @@ record NodeName(String name, @Nullable FileLock lock) implements AutoCloseable {
         }
         try {
             return InetAddress.getLocalHost().getHostName();
-        } catch (UnknownHostException nameWithoutAddress) {
+        } catch (UnknownHostException unresolved) {
             return "localhost";
         }
     }

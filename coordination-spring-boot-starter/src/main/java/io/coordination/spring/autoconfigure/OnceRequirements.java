@@ -10,7 +10,7 @@ record OnceRequirements(MessageProperties properties, ListableBeanFactory beans)
 
     /** Returns a description of the unmet requirement and its remedy, or null if all requirements are met. */
     @Nullable
-    String objection(String topic) {
+    String findProblem(String topic) {
         if (!properties.durableTopics().contains(topic)) {
             return "oncePerApplication requires a durable topic. Set coordination.messages.topics[" + topic + "].publish=durable on all instances.";
         }

@@ -17,29 +17,29 @@ import org.springframework.context.ApplicationListener;
  */
 final class PeerReadiness implements ApplicationListener<AvailabilityChangeEvent<ReadinessState>> {
 
-    private static final long LOOK = Duration.ofMillis(100).toNanos();
+    private static final long POLL_INTERVAL_NANOS = Duration.ofMillis(100).toNanos();
 
     /**
      * Other instances reach an instance at a new address only after their cached DNS entry has expired, which takes 30
      * s in a JVM.
      */
-    private static final long LONGEST_WAIT_FOR_LINKS = Duration.ofSeconds(45).toNanos();
+    private static final long MAX_LINK_WAIT_NANOS = Duration.ofSeconds(45).toNanos();
 
     private final ObjectProvider<PeerStatus> peers;
-    private final OwnProcess own;
+    private final LocalInstance instance;
     private final ApplicationAvailability availability;
     private final ApplicationEvents events;
     private final AtomicLong decisions = new AtomicLong();
-    private final long madeAt;
+    private final long createdAt;
 
     PeerReadiness(
             ObjectProvider<PeerStatus> peers,
-            OwnProcess own,
+            LocalInstance instance,
             ApplicationAvailability availability,
             ApplicationEvents events) {
         this.peers = peers;
-        this.madeAt = own.time().now().nanos();
-        this.own = own;
+        this.createdAt = instance.time().now().nanos();
+        this.instance = instance;
         this.availability = availability;
         this.events = events;
     }
@@ -53,11 +53,11 @@ final class PeerReadiness implements ApplicationListener<AvailabilityChangeEvent
         long decision = decisions.incrementAndGet();
         if (event.getState() == ReadinessState.ACCEPTING_TRAFFIC && !isReady()) {
             events.readinessChanged(ReadinessState.REFUSING_TRAFFIC);
-            lookLater(decision);
+            scheduleCheck(decision);
         }
     }
 
-    private void look(long decision) {
+    private void checkReadiness(long decision) {
         if (decisions.get() != decision) {
             return;
         }
@@ -69,16 +69,16 @@ final class PeerReadiness implements ApplicationListener<AvailabilityChangeEvent
         if (availability.getReadinessState() == ReadinessState.ACCEPTING_TRAFFIC) {
             events.readinessChanged(ReadinessState.REFUSING_TRAFFIC);
         }
-        lookLater(decision);
+        scheduleCheck(decision);
     }
 
-    private void lookLater(long decision) {
-        var unused = own.scheduler().at(own.time().now().nanos() + LOOK, () -> look(decision));
+    private void scheduleCheck(long decision) {
+        var unused = instance.scheduler().at(instance.time().now().nanos() + POLL_INTERVAL_NANOS, () -> checkReadiness(decision));
     }
 
     private boolean isReady() {
         PeerStatus status = peers.getObject();
-        boolean hasWaitedEnough = own.time().now().nanos() - madeAt > LONGEST_WAIT_FOR_LINKS;
-        return status.state() == PeerState.READY && (status.hasQuorum() || hasWaitedEnough);
+        boolean hasTimedOut = instance.time().now().nanos() - createdAt > MAX_LINK_WAIT_NANOS;
+        return status.state() == PeerState.READY && (status.hasQuorum() || hasTimedOut);
     }
 }

@@ -18,7 +18,7 @@ import org.springframework.util.StringUtils;
 /** Validates the properties under {@code coordination.peers}. */
 final class PeerRules {
 
-    private static final int HIGHEST_PORT = 65_535;
+    private static final int MAX_PORT = 65_535;
 
     private final CoordinationProperties properties;
     private final Peers peers;
@@ -42,7 +42,7 @@ final class PeerRules {
             }
             String advertised = peers.advertise();
             if (advertised != null) {
-                rules.accepted("peers.advertise", () -> DirectLinks.parse(advertised));
+                rules.validate("peers.advertise", () -> DirectLinks.parse(advertised));
             }
             return;
         }
@@ -53,22 +53,22 @@ final class PeerRules {
         }
         peers.members().forEach(this::checkMember);
         checkRole();
-        checkProof();
+        checkAuthentication();
         checkGroup();
         checkPort();
     }
 
     private void checkPort() {
         Integer port = peers.port();
-        if (port != null && (port < 0 || port > HIGHEST_PORT)) {
-            rules.reject("peers.port", "The port must be between 0 and " + HIGHEST_PORT + ", where 0 selects any free port.");
+        if (port != null && (port < 0 || port > MAX_PORT)) {
+            rules.reject("peers.port", "The port must be between 0 and " + MAX_PORT + ", where 0 selects any free port.");
         }
     }
 
     private void checkMember(String node, String address) {
         String path = "peers.members[" + node + "]";
-        rules.accepted(path, () -> new ProcessId(node, 0));
-        rules.accepted(path, () -> requireAddress(address));
+        rules.validate(path, () -> new ProcessId(node, 0));
+        rules.validate(path, () -> requireAddress(address));
     }
 
     private static void requireAddress(String address) {
@@ -95,7 +95,7 @@ final class PeerRules {
         } else if (peers.role() != Role.WORKER && !isListed) {
             rules.reject(
                     "node-id",
-                    "\"" + node + "\" is not a key of coordination.peers.members, which contains " + keys + ". Set coordination.node-id to one of them, or coordination.peers.role=worker for" + " an instance without a vote." + adviceOnVariables(node));
+                    "\"" + node + "\" is not a key of coordination.peers.members, which contains " + keys + ". Set coordination.node-id to one of them, or coordination.peers.role=worker for" + " an instance without a vote." + environmentVariableHint(node));
         }
         if (peers.role() == Role.WORKER && !peers.workers() && properties.effectiveStore() == Store.PEERS) {
             rules.reject(
@@ -103,13 +103,13 @@ final class PeerRules {
         }
     }
 
-    private String adviceOnVariables(String node) {
+    private String environmentVariableHint(String node) {
         return peers.members().containsKey(node.toLowerCase(Locale.ROOT).replaceAll("[-_]", "."))
                 ? " This node id cannot be expressed in the name of an environment variable: list the" + " members in a configuration file or in SPRING_APPLICATION_JSON."
                 : "";
     }
 
-    private void checkProof() {
+    private void checkAuthentication() {
         String secret = peers.secret();
         boolean hasBundle = StringUtils.hasText(peers.ssl().bundle());
         if (!StringUtils.hasText(secret)) {
@@ -138,9 +138,9 @@ final class PeerRules {
 
     private void checkGroup() {
         Duration grant = peers.grant();
-        rules.accepted("peers.grant", () -> group(grant, Duration.ofSeconds(1)));
-        rules.accepted("peers.max-clock-difference", () -> group(Duration.ofSeconds(1), peers.maxClockDifference()));
-        rules.accepted(
+        rules.validate("peers.grant", () -> group(grant, Duration.ofSeconds(1)));
+        rules.validate("peers.max-clock-difference", () -> group(Duration.ofSeconds(1), peers.maxClockDifference()));
+        rules.validate(
                 "peers.members",
                 () -> new PeerGroup(
                         List.copyOf(peers.members().keySet()), Duration.ofSeconds(1), Duration.ofSeconds(1), true));
@@ -148,9 +148,9 @@ final class PeerRules {
             return;
         }
         PeerGroup group = group(grant, peers.maxClockDifference());
-        rules.accepted(
+        rules.validate(
                 "peers.previous-members", () -> PeerLeaseStoreBuilder.requireOneStep(group, peers.previousMembers()));
-        rules.accepted("peers.fresh", () -> PeerLeaseStoreBuilder.requireFresh(group, peers.fresh()));
+        rules.validate("peers.fresh", () -> PeerLeaseStoreBuilder.requireFresh(group, peers.fresh()));
     }
 
     private PeerGroup group(Duration grant, Duration maxClockDifference) {

@@ -42,7 +42,7 @@ final class PoolAddress {
     static Optional<Boolean> isPostgres(DataSource pool) {
         Optional<String> url = Optional.ofNullable(of(pool)).map(SimpleDriverDataSource::getUrl);
         if (!HAS_BOOT_JDBC) {
-            return url.map(each -> each.contains(":postgresql:"));
+            return url.map(jdbcUrl -> jdbcUrl.contains(":postgresql:"));
         }
         return url.map(DatabaseDriver::fromJdbcUrl)
                 .filter(driver -> driver != DatabaseDriver.UNKNOWN)
@@ -59,7 +59,7 @@ final class PoolAddress {
                     .type(SimpleDriverDataSource.class)
                     .build();
             return direct.getUrl() == null ? null : direct;
-        } catch (RuntimeException notTold) {
+        } catch (RuntimeException unsupported) {
             return null;
         }
     }

@@ -22,69 +22,69 @@ final class PropertyNames {
      */
     static String nearest(ConfigurationPropertyName unknown) {
         String text = unknown.toString();
-        return all(unknown)
+        return allNames(unknown)
                 .map(ConfigurationPropertyName::toString)
-                .max(Comparator.comparingInt(name -> 3 * common(text, name) - name.length()))
+                .max(Comparator.comparingInt(name -> 3 * commonSubsequenceLength(text, name) - name.length()))
                 .orElse("");
     }
 
     /** Whether the names differ by one letter, ignoring dots and dashes. */
-    static boolean isMisspelt(ConfigurationPropertyName unknown, String nearest) {
+    static boolean isMisspelled(ConfigurationPropertyName unknown, String nearest) {
         String written = unknown.toString().replaceAll("[-.]", "");
-        String right = nearest.replaceAll("[-.]", "");
-        int others = written.length() + right.length() - 2 * common(written, right);
-        return others == 1 || others == 2;
+        String correct = nearest.replaceAll("[-.]", "");
+        int differences = written.length() + correct.length() - 2 * commonSubsequenceLength(written, correct);
+        return differences == 1 || differences == 2;
     }
 
     /** Returns an example of a property in the given section. */
     static ConfigurationPropertyName firstUnder(ConfigurationPropertyName section) {
-        return all(section).filter(section::isAncestorOf).findFirst().orElse(section);
+        return allNames(section).filter(section::isAncestorOf).findFirst().orElse(section);
     }
 
     /** Returns the properties that each entry of the section has, such as {@code wait-at-most}. */
-    static List<String> ofEntries(NamedSection section) {
-        return all(ROOT)
+    static List<String> entryProperties(NamedSection section) {
+        return allNames(ROOT)
                 .filter(section.prefix()::isAncestorOf)
                 .map(name -> name.getLastElement(ConfigurationPropertyName.Form.DASHED))
                 .toList();
     }
 
-    private static Stream<ConfigurationPropertyName> all(ConfigurationPropertyName chosen) {
-        return under(ROOT, ResolvableType.forClass(CoordinationProperties.class), chosen);
+    private static Stream<ConfigurationPropertyName> allNames(ConfigurationPropertyName keySource) {
+        return namesUnder(ROOT, ResolvableType.forClass(CoordinationProperties.class), keySource);
     }
 
     /** @param keySource the name from which user-defined map keys, such as lock names, are taken */
-    private static Stream<ConfigurationPropertyName> under(
-            ConfigurationPropertyName name, ResolvableType type, ConfigurationPropertyName chosen) {
+    private static Stream<ConfigurationPropertyName> namesUnder(
+            ConfigurationPropertyName name, ResolvableType type, ConfigurationPropertyName keySource) {
         Class<?> raw = type.resolve(Object.class);
         if (raw == Map.class) {
             int position = name.getNumberOfElements();
-            ConfigurationPropertyName key = position < chosen.getNumberOfElements()
-                    ? chosen.subName(position).chop(1)
+            ConfigurationPropertyName key = position < keySource.getNumberOfElements()
+                    ? keySource.subName(position).chop(1)
                     : ConfigurationPropertyName.of("name");
-            return under(name.append(key), type.getGeneric(1), chosen);
+            return namesUnder(name.append(key), type.getGeneric(1), keySource);
         }
         return raw.isRecord()
                 ? Stream.of(raw.getDeclaredFields())
                         .filter(field -> !Modifier.isStatic(field.getModifiers()))
-                        .flatMap(field -> under(
+                        .flatMap(field -> namesUnder(
                                 name.append(DataObjectPropertyName.toDashedForm(field.getName())),
                                 ResolvableType.forField(field),
-                                chosen))
+                                keySource))
                 : Stream.of(name);
     }
 
     /** The length of the longest common subsequence. */
-    private static int common(String one, String other) {
-        int[] longest = new int[other.length() + 1];
-        for (int i = 0; i < one.length(); i++) {
-            int before = 0;
-            for (int j = 0; j < other.length(); j++) {
-                int above = longest[j + 1];
-                longest[j + 1] = one.charAt(i) == other.charAt(j) ? before + 1 : Math.max(above, longest[j]);
-                before = above;
+    private static int commonSubsequenceLength(String first, String second) {
+        int[] lengths = new int[second.length() + 1];
+        for (int i = 0; i < first.length(); i++) {
+            int diagonal = 0;
+            for (int j = 0; j < second.length(); j++) {
+                int above = lengths[j + 1];
+                lengths[j + 1] = first.charAt(i) == second.charAt(j) ? diagonal + 1 : Math.max(above, lengths[j]);
+                diagonal = above;
             }
         }
-        return longest[other.length()];
+        return lengths[second.length()];
     }
 }

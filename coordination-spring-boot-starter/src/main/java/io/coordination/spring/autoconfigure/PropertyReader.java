@@ -42,7 +42,7 @@ final class PropertyReader extends AbstractBindHandler {
      * Excludes environment variables and system properties, whose names may start with {@code coordination} by
      * coincidence.
      */
-    private static final UnboundElementsSourceFilter FOR_US_ALONE = new UnboundElementsSourceFilter();
+    private static final UnboundElementsSourceFilter STRICT_SOURCES = new UnboundElementsSourceFilter();
 
     private static final ConfigurationPropertyName PEERS = PropertyNames.ROOT.append("peers");
     private static final ConfigurationPropertyName APPLICATION = PropertyNames.ROOT.append("jdbc.application");
@@ -52,7 +52,7 @@ final class PropertyReader extends AbstractBindHandler {
 
     private final Map<ConfigurationPropertyName, String> problems;
     private final PlaceholdersResolver placeholders;
-    private final NoUnboundElementsBindHandler names = new NoUnboundElementsBindHandler(BindHandler.DEFAULT);
+    private final NoUnboundElementsBindHandler unboundElementsHandler = new NoUnboundElementsBindHandler(BindHandler.DEFAULT);
 
     /**
      * Transfers control from {@link #onStart} to {@link #onFailure}, the only handler method that can supply a missing
@@ -67,24 +67,24 @@ final class PropertyReader extends AbstractBindHandler {
      *     has finished
      */
     PropertyReader(
-            BindHandler others, Map<ConfigurationPropertyName, String> problems, PlaceholdersResolver placeholders) {
-        super(others);
+            BindHandler parent, Map<ConfigurationPropertyName, String> problems, PlaceholdersResolver placeholders) {
+        super(parent);
         this.problems = problems;
         this.placeholders = placeholders;
     }
 
     @Override
     public <T> @Nullable Bindable<T> onStart(ConfigurationPropertyName name, Bindable<T> target, BindContext context) {
-        names.onStart(name, target, context);
+        unboundElementsHandler.onStart(name, target, context);
         ConfigurationProperty property = find(name, context);
         if (property == null || context.getDepth() == 0 || !meansDefault(property, typeOf(target))) {
             return super.onStart(name, target, context);
         }
         markAsRead(name, target, context);
-        boolean isFilledElsewhere = PropertyValues.isSection(typeOf(target))
+        boolean hasNestedProperties = PropertyValues.isSection(typeOf(target))
                 && sources(context)
                         .anyMatch(source -> source.containsDescendantOf(name) == ConfigurationPropertyState.PRESENT);
-        if (!isFilledElsewhere) {
+        if (!hasNestedProperties) {
             throw new EmptyValueException();
         }
         return super.onStart(name, target.withBindRestrictions(BindRestriction.NO_DIRECT_PROPERTY), context);
@@ -105,7 +105,7 @@ final class PropertyReader extends AbstractBindHandler {
     @Override
     public @Nullable Object onSuccess(
             ConfigurationPropertyName name, Bindable<?> target, BindContext context, Object result) {
-        names.onSuccess(name, target, context, result);
+        unboundElementsHandler.onSuccess(name, target, context, result);
         ConfigurationProperty property = context.getConfigurationProperty();
         if (property != null && property.getName().equals(name)) {
             check(property, result);
@@ -125,9 +125,9 @@ final class PropertyReader extends AbstractBindHandler {
             }
         } else if (result instanceof Integer && property.getValue() instanceof Double) {
             log.warn("{} has a decimal point, and is read as {}. Write a whole number with digits only.", name, result);
-        } else if (result instanceof String read && read.contains("${")) {
+        } else if (result instanceof String string && string.contains("${")) {
             add(name, property, NOT_SET);
-        } else if (result instanceof String read && !read.equals(read.strip())) {
+        } else if (result instanceof String string && !string.equals(string.strip())) {
             log.warn("{} has leading or trailing whitespace, which is treated as part of its value.", name);
         }
     }
@@ -182,15 +182,15 @@ final class PropertyReader extends AbstractBindHandler {
         if (typeOf(target).isRecord()) {
             return new Binder(List.of()).bindOrCreate(name, target, null);
         }
-        DefaultValue given = target.getAnnotation(DefaultValue.class);
-        return given == null || given.value().length == 0 ? null : given.value()[0];
+        DefaultValue defaultValue = target.getAnnotation(DefaultValue.class);
+        return defaultValue == null || defaultValue.value().length == 0 ? null : defaultValue.value()[0];
     }
 
     /** Marks a property as bound, because Spring Boot rejects unbound properties. */
     private void markAsRead(ConfigurationPropertyName name, Bindable<?> target, BindContext context) {
         ConfigurationProperty property = find(name, context);
         Object written = property == null ? "" : property.getValue();
-        names.onSuccess(name, target, context, written);
+        unboundElementsHandler.onSuccess(name, target, context, written);
         super.onSuccess(name, target, context, written);
     }
 
@@ -199,12 +199,12 @@ final class PropertyReader extends AbstractBindHandler {
             ConfigurationPropertyName name, Bindable<?> target, BindContext context, @Nullable Object result)
             throws Exception {
         if (result instanceof CoordinationProperties properties) {
-            NamesInBrackets.check(context.getSources(), problems);
+            BracketNotationValidator.check(context.getSources(), problems);
             if (!properties.peers().enabled()) {
                 problems.keySet().removeIf(PEERS::isAncestorOf);
             }
             if (!properties.peers().members().isEmpty()) {
-                MembersInOnePlace.check(context.getSources(), problems);
+                MemberListValidator.check(context.getSources(), problems);
             }
             checkNames(target, context);
         }
@@ -213,28 +213,28 @@ final class PropertyReader extends AbstractBindHandler {
 
     private void checkNames(Bindable<?> target, BindContext context) throws Exception {
         try {
-            names.onFinish(PropertyNames.ROOT, target, context, null);
-        } catch (UnboundConfigurationPropertiesException unknown) {
-            unknown.getUnboundProperties().stream()
+            unboundElementsHandler.onFinish(PropertyNames.ROOT, target, context, null);
+        } catch (UnboundConfigurationPropertiesException unbound) {
+            unbound.getUnboundProperties().stream()
                     .filter(property -> !problems.containsKey(property.getName()))
-                    .forEach(this::unknown);
+                    .forEach(this::unbound);
         }
     }
 
-    private void unknown(ConfigurationProperty property) {
+    private void unbound(ConfigurationProperty property) {
         ConfigurationPropertyName name = property.getName();
         String nearest = PropertyNames.nearest(name);
         ConfigurationPropertySource source = property.getSource();
-        if (source == null || FOR_US_ALONE.apply(source)) {
+        if (source == null || STRICT_SOURCES.apply(source)) {
             add(name, property, "There is no such property. Did you mean " + nearest + "?");
-        } else if (PropertyNames.isMisspelt(name, nearest)) {
+        } else if (PropertyNames.isMisspelled(name, nearest)) {
             log.warn("{} is ignored because there is no such property. Did you mean {}?", property.getOrigin(), nearest);
         }
     }
 
-    private void add(ConfigurationPropertyName name, @Nullable ConfigurationProperty property, String what) {
+    private void add(ConfigurationPropertyName name, @Nullable ConfigurationProperty property, String problem) {
         Origin origin = property == null ? null : property.getOrigin();
-        problems.put(name, origin == null ? what : what + " (" + origin + ")");
+        problems.put(name, origin == null ? problem : problem + " (" + origin + ")");
     }
 
     private String textOf(ConfigurationProperty property) {

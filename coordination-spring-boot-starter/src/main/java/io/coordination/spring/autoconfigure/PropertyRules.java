@@ -36,7 +36,7 @@ import org.springframework.validation.Errors;
 record PropertyRules(CoordinationProperties properties, Errors errors) {
 
     void check() {
-        acceptedIfSet("node-id", properties.nodeId(), id -> new ProcessId(id, 0));
+        validateIfSet("node-id", properties.nodeId(), id -> new ProcessId(id, 0));
         check(properties.locks());
         checkExecutor(properties.operations());
         checkOptions(properties.operations());
@@ -51,90 +51,90 @@ record PropertyRules(CoordinationProperties properties, Errors errors) {
     }
 
     private void check(Locks locks) {
-        LockOptions any = LockOptions.defaults();
-        accepted("locks.lease", () -> any.withLease(locks.lease()));
-        accepted("locks.wait-at-most", () -> any.withWaitAtMost(locks.waitAtMost()));
-        accepted("locks.retry-interval", () -> any.withRetryInterval(locks.retryInterval()));
-        accepted("locks.max-retries", () -> any.withMaxRetries(locks.maxRetries()));
-        accepted("locks.maximum-hold", () -> any.withMaximumHold(locks.maximumHold()));
-        accepted("locks.minimum-hold", () -> any.withMinimumHold(locks.minimumHold()));
-        positive("locks.maximum-waiting", locks.maximumWaiting());
-        positive("locks.maximum-resources", locks.maximumResources());
+        LockOptions sample = LockOptions.defaults();
+        validate("locks.lease", () -> sample.withLease(locks.lease()));
+        validate("locks.wait-at-most", () -> sample.withWaitAtMost(locks.waitAtMost()));
+        validate("locks.retry-interval", () -> sample.withRetryInterval(locks.retryInterval()));
+        validate("locks.max-retries", () -> sample.withMaxRetries(locks.maxRetries()));
+        validate("locks.maximum-hold", () -> sample.withMaximumHold(locks.maximumHold()));
+        validate("locks.minimum-hold", () -> sample.withMinimumHold(locks.minimumHold()));
+        requirePositive("locks.maximum-waiting", locks.maximumWaiting());
+        requirePositive("locks.maximum-resources", locks.maximumResources());
         locks.names().forEach(this::check);
     }
 
     private void check(String name, NamedLock lock) {
         String path = "locks.names[" + name + "]";
-        accepted(path, () -> Resource.named(name));
-        LockOptions any = LockOptions.defaults();
-        acceptedIfSet(path + ".lease", lock.lease(), any::withLease);
-        acceptedIfSet(path + ".wait-at-most", lock.waitAtMost(), any::withWaitAtMost);
-        acceptedIfSet(path + ".retry-interval", lock.retryInterval(), any::withRetryInterval);
-        acceptedIfSet(path + ".max-retries", lock.maxRetries(), any::withMaxRetries);
-        acceptedIfSet(path + ".maximum-hold", lock.maximumHold(), any::withMaximumHold);
-        acceptedIfSet(path + ".minimum-hold", lock.minimumHold(), any::withMinimumHold);
-        acceptedIfSet(path + ".permits", lock.permits(), any::withPermits);
+        validate(path, () -> Resource.named(name));
+        LockOptions sample = LockOptions.defaults();
+        validateIfSet(path + ".lease", lock.lease(), sample::withLease);
+        validateIfSet(path + ".wait-at-most", lock.waitAtMost(), sample::withWaitAtMost);
+        validateIfSet(path + ".retry-interval", lock.retryInterval(), sample::withRetryInterval);
+        validateIfSet(path + ".max-retries", lock.maxRetries(), sample::withMaxRetries);
+        validateIfSet(path + ".maximum-hold", lock.maximumHold(), sample::withMaximumHold);
+        validateIfSet(path + ".minimum-hold", lock.minimumHold(), sample::withMinimumHold);
+        validateIfSet(path + ".permits", lock.permits(), sample::withPermits);
     }
 
     private void checkExecutor(OperationProperties operations) {
-        OperationExecutorBuilder any = new OperationExecutorBuilder();
-        accepted("operations.concurrency", () -> any.concurrency(operations.concurrency()));
-        accepted("operations.queue-capacity", () -> any.queueCapacity(operations.queueCapacity()));
+        OperationExecutorBuilder sample = new OperationExecutorBuilder();
+        validate("operations.concurrency", () -> sample.concurrency(operations.concurrency()));
+        validate("operations.queue-capacity", () -> sample.queueCapacity(operations.queueCapacity()));
         Integer reserved = operations.reservedForCritical();
-        acceptedIfSet("operations.reserved-for-critical", reserved, any::reservedForCritical);
+        validateIfSet("operations.reserved-for-critical", reserved, sample::reservedForCritical);
         if (reserved != null && operations.queueCapacity() > 0 && reserved >= operations.queueCapacity()) {
             reject(
                     "operations.reserved-for-critical",
                     "At least one of the queue's " + operations.queueCapacity() + " slots must remain available to all operations.");
         }
-        accepted("operations.offer-timeout", () -> any.offerTimeout(operations.offerTimeout()));
-        accepted("operations.aging-interval", () -> any.agingInterval(operations.agingInterval()));
-        accepted("operations.remembered-ids", () -> any.remember(operations.rememberedIds(), Duration.ofMinutes(1)));
-        accepted("operations.remember-for", () -> any.remember(1, operations.rememberFor()));
-        accepted("operations.stall-threshold", () -> any.stallThreshold(operations.stallThreshold()));
-        accepted(
+        validate("operations.offer-timeout", () -> sample.offerTimeout(operations.offerTimeout()));
+        validate("operations.aging-interval", () -> sample.agingInterval(operations.agingInterval()));
+        validate("operations.remembered-ids", () -> sample.remember(operations.rememberedIds(), Duration.ofMinutes(1)));
+        validate("operations.remember-for", () -> sample.remember(1, operations.rememberFor()));
+        validate("operations.stall-threshold", () -> sample.stallThreshold(operations.stallThreshold()));
+        validate(
                 "operations.shutdown.timeout",
-                () -> any.shutDownTimeout(operations.shutdown().timeout()));
+                () -> sample.shutDownTimeout(operations.shutdown().timeout()));
     }
 
     private void checkOptions(OperationProperties operations) {
-        OperationOptions any = OperationOptions.defaults();
-        accepted("operations.timeout", () -> any.withTimeout(operations.timeout()));
-        acceptedIfSet("operations.queue-timeout", operations.queueTimeout(), any::withQueueTimeout);
-        acceptedIfSet("operations.deadline", operations.deadline(), any::withDeadline);
-        accepted("operations.cancel-grace", () -> any.withCancelGrace(operations.cancelGrace()));
-        accepted("operations.retries", () -> any.withRetries(operations.retries(), Duration.ZERO));
-        accepted("operations.retry-backoff", () -> any.withRetries(0, operations.retryBackoff()));
-        accepted("operations.rollback-timeout", () -> any.withRollbackTimeout(operations.rollbackTimeout()));
-        accepted("operations.rollback-attempts", () -> any.withRollbackAttempts(operations.rollbackAttempts()));
+        OperationOptions sample = OperationOptions.defaults();
+        validate("operations.timeout", () -> sample.withTimeout(operations.timeout()));
+        validateIfSet("operations.queue-timeout", operations.queueTimeout(), sample::withQueueTimeout);
+        validateIfSet("operations.deadline", operations.deadline(), sample::withDeadline);
+        validate("operations.cancel-grace", () -> sample.withCancelGrace(operations.cancelGrace()));
+        validate("operations.retries", () -> sample.withRetries(operations.retries(), Duration.ZERO));
+        validate("operations.retry-backoff", () -> sample.withRetries(0, operations.retryBackoff()));
+        validate("operations.rollback-timeout", () -> sample.withRollbackTimeout(operations.rollbackTimeout()));
+        validate("operations.rollback-attempts", () -> sample.withRollbackAttempts(operations.rollbackAttempts()));
     }
 
     private void check(DurableOperationProperties durable) {
-        Duration any = Duration.ofSeconds(1);
+        Duration sample = Duration.ofSeconds(1);
         String prefix = "operations.durable.";
-        accepted(prefix + "lease", () -> new JournalSettings(durable.lease(), any, 1, 1, any, any));
-        accepted(prefix + "retention", () -> new JournalSettings(any, durable.retention(), 1, 1, any, any));
-        accepted(prefix + "maximum-size", () -> new JournalSettings(any, any, durable.size(), 1, any, any));
-        accepted(
+        validate(prefix + "lease", () -> new JournalSettings(durable.lease(), sample, 1, 1, sample, sample));
+        validate(prefix + "retention", () -> new JournalSettings(sample, durable.retention(), 1, 1, sample, sample));
+        validate(prefix + "maximum-size", () -> new JournalSettings(sample, sample, durable.size(), 1, sample, sample));
+        validate(
                 prefix + "recovery-concurrency",
-                () -> new JournalSettings(any, any, 1, durable.recoveryConcurrency(), any, any));
-        accepted(prefix + "retry-backoff", () -> new JournalSettings(any, any, 1, 1, durable.retryBackoff(), any));
-        accepted(
+                () -> new JournalSettings(sample, sample, 1, durable.recoveryConcurrency(), sample, sample));
+        validate(prefix + "retry-backoff", () -> new JournalSettings(sample, sample, 1, 1, durable.retryBackoff(), sample));
+        validate(
                 prefix + "maximum-retry-backoff",
-                () -> new JournalSettings(any, any, 1, 1, any, durable.maximumRetryBackoff()));
-        accepted(prefix + "table", () -> new JournalTable(durable.table(), ""));
+                () -> new JournalSettings(sample, sample, 1, 1, sample, durable.maximumRetryBackoff()));
+        validate(prefix + "table", () -> new JournalTable(durable.table(), ""));
     }
 
     private void check(MessageProperties messages) {
-        MessageSettings any = MessageSettings.defaults();
-        accepted("messages.window", () -> any.withWindow(messages.window()));
-        accepted(
+        MessageSettings sample = MessageSettings.defaults();
+        validate("messages.window", () -> sample.withWindow(messages.window()));
+        validate(
                 "messages.unhandled-bytes",
-                () -> any.withUnhandledBytes(messages.unhandledBytes().toBytes()));
-        accepted(
+                () -> sample.withUnhandledBytes(messages.unhandledBytes().toBytes()));
+        validate(
                 "messages.buffered-bytes",
-                () -> any.withBufferedBytes(messages.bufferedBytes().toBytes()));
-        accepted("messages.patience", () -> any.withPatience(messages.patience()));
+                () -> sample.withBufferedBytes(messages.bufferedBytes().toBytes()));
+        validate("messages.patience", () -> sample.withPatience(messages.patience()));
         if (messages.retention().isNegative()) {
             reject("messages.retention", "The duration must be 0s or more.");
         }
@@ -143,35 +143,35 @@ record PropertyRules(CoordinationProperties properties, Errors errors) {
 
     private void check(String name, Topic topic) {
         String path = "messages.topics[" + name + "]";
-        accepted(path, () -> Subscriber.of(name, Object.class, message -> {}));
-        SubscriberOptions any = SubscriberOptions.defaults();
-        acceptedIfSet(path + ".concurrency", topic.concurrency(), any::withConcurrency);
-        acceptedIfSet(path + ".attempts", topic.attempts(), any::withAttempts);
-        acceptedIfSet(
-                path + ".first-backoff", topic.firstBackoff(), pause -> any.withBackoff(pause, any.longestBackoff()));
-        acceptedIfSet(
-                path + ".longest-backoff", topic.longestBackoff(), pause -> any.withBackoff(any.firstBackoff(), pause));
-        acceptedIfSet(path + ".timeout", topic.timeout(), any::withTimeout);
+        validate(path, () -> Subscriber.of(name, Object.class, message -> {}));
+        SubscriberOptions sample = SubscriberOptions.defaults();
+        validateIfSet(path + ".concurrency", topic.concurrency(), sample::withConcurrency);
+        validateIfSet(path + ".attempts", topic.attempts(), sample::withAttempts);
+        validateIfSet(
+                path + ".first-backoff", topic.firstBackoff(), backoff -> sample.withBackoff(backoff, sample.longestBackoff()));
+        validateIfSet(
+                path + ".longest-backoff", topic.longestBackoff(), backoff -> sample.withBackoff(sample.firstBackoff(), backoff));
+        validateIfSet(path + ".timeout", topic.timeout(), sample::withTimeout);
     }
 
     private void check(String name, Group group) {
         String path = "election.groups[" + name + "]";
-        GroupSettings any = GroupSettings.defaults();
-        accepted(path, () -> GroupSettings.requireName(name));
-        accepted(path + ".priority", () -> any.withPriority(group.priority()));
-        accepted(path + ".window", () -> any.withWindow(group.window()));
-        accepted(path + ".lease", () -> any.withLease(group.lease()));
-        accepted(path + ".stop-within", () -> any.withStopWithin(group.stopWithin()));
+        GroupSettings sample = GroupSettings.defaults();
+        validate(path, () -> GroupSettings.requireName(name));
+        validate(path + ".priority", () -> sample.withPriority(group.priority()));
+        validate(path + ".window", () -> sample.withWindow(group.window()));
+        validate(path + ".lease", () -> sample.withLease(group.lease()));
+        validate(path + ".stop-within", () -> sample.withStopWithin(group.stopWithin()));
     }
 
     private void check(Jdbc jdbc) {
-        accepted("jdbc.lock-table", () -> new LockTable(jdbc.lockTable()));
-        accepted("jdbc.fence-table", () -> new FenceTable(jdbc.fenceTable()));
-        accepted("jdbc.inbox-table", () -> new InboxTable(jdbc.inboxTable()));
-        accepted("jdbc.state-table", () -> new StateTable(jdbc.stateTable()));
-        accepted("jdbc.outbox-table", () -> new OutboxTable(jdbc.outboxTable(), ""));
-        accepted("jdbc.mailbox-table", () -> new MailboxTable(jdbc.mailboxTable()));
-        accepted("jdbc.job-table", () -> new JobTable(jdbc.jobTable(), ""));
+        validate("jdbc.lock-table", () -> new LockTable(jdbc.lockTable()));
+        validate("jdbc.fence-table", () -> new FenceTable(jdbc.fenceTable()));
+        validate("jdbc.inbox-table", () -> new InboxTable(jdbc.inboxTable()));
+        validate("jdbc.state-table", () -> new StateTable(jdbc.stateTable()));
+        validate("jdbc.outbox-table", () -> new OutboxTable(jdbc.outboxTable(), ""));
+        validate("jdbc.mailbox-table", () -> new MailboxTable(jdbc.mailboxTable()));
+        validate("jdbc.job-table", () -> new JobTable(jdbc.jobTable(), ""));
         if (jdbc.dataSource() != null && jdbc.dataSource().isBlank()) {
             reject("jdbc.data-source", "The value must not be blank. Specify a DataSource bean, or remove the property.");
         }
@@ -186,22 +186,22 @@ record PropertyRules(CoordinationProperties properties, Errors errors) {
         }
     }
 
-    private <V> void acceptedIfSet(String path, @Nullable V value, Consumer<V> use) {
+    private <V> void validateIfSet(String path, @Nullable V value, Consumer<V> validation) {
         if (value != null) {
-            accepted(path, () -> use.accept(value));
+            validate(path, () -> validation.accept(value));
         }
     }
 
     /** Rejects a property if {@code validation} throws an {@link IllegalArgumentException}. */
-    void accepted(String path, Runnable use) {
+    void validate(String path, Runnable validation) {
         try {
-            use.run();
+            validation.run();
         } catch (IllegalArgumentException e) {
             reject(path, String.valueOf(e.getMessage()));
         }
     }
 
-    private void positive(String path, int value) {
+    private void requirePositive(String path, int value) {
         if (value < 1) {
             reject(path, "The value must be at least 1.");
         }

@@ -26,7 +26,7 @@ final class PropertyValues {
      * @param bindFailure the exception thrown by Spring Boot
      * @throws IllegalArgumentException if the value is invalid, with the advice as its message
      */
-    static Object read(ConfigurationPropertyName name, String text, Class<?> type, Exception refusal) {
+    static Object read(ConfigurationPropertyName name, String text, Class<?> type, Exception bindFailure) {
         if (type == Duration.class) {
             return Quantities.duration(text);
         } else if (type == DataSize.class) {
@@ -34,27 +34,27 @@ final class PropertyValues {
         } else if (type == Integer.class) {
             return Quantities.number(text);
         }
-        throw new IllegalArgumentException(advice(name, text, type, refusal));
+        throw new IllegalArgumentException(advice(name, text, type, bindFailure));
     }
 
-    private static String advice(ConfigurationPropertyName name, String text, Class<?> type, Exception refusal) {
+    private static String advice(ConfigurationPropertyName name, String text, Class<?> type, Exception bindFailure) {
         if (type == Boolean.class) {
             return "The value must be true or false, but was \"" + text + "\".";
         } else if (type == Store.class) {
-            return storeFor(text.strip().toLowerCase(Locale.ROOT)) + valuesOf(type);
+            return storeHint(text.strip().toLowerCase(Locale.ROOT)) + valuesOf(type);
         } else if (type.isEnum()) {
             return valuesOf(type);
         } else if (isSection(type)) {
             return "This section must not have a value. Set the properties under it, such as " + PropertyNames.firstUnder(name) + ".";
         }
-        return "The value cannot be read as " + type.getSimpleName() + ": " + NestedExceptionUtils.getMostSpecificCause(refusal).getMessage();
+        return "The value cannot be read as " + type.getSimpleName() + ": " + NestedExceptionUtils.getMostSpecificCause(bindFailure).getMessage();
     }
 
     static boolean isSection(Class<?> type) {
         return type.isRecord() || type == Map.class;
     }
 
-    private static String storeFor(String product) {
+    private static String storeHint(String product) {
         if (DATABASE.matcher(product).matches()) {
             return "For a database, use jdbc. ";
         } else if (REDIS.matcher(product).matches()) {

@@ -65,7 +65,7 @@ final class R2dbcDatabase {
         if (url == null || url.isBlank()) {
             return Optional.empty();
         }
-        refusePoolSettings(binder);
+        rejectPoolSettings(binder);
         return Optional.of(new JdbcAddress(
                 url, Map.of(), text(binder, "username"), text(binder, "password"), text(binder, "driver-class-name")));
     }
@@ -75,7 +75,7 @@ final class R2dbcDatabase {
     }
 
     /** Rejects pool settings that can affect the schema or TLS, because there is no pool to apply them. */
-    private static void refusePoolSettings(Binder binder) {
+    private static void rejectPoolSettings(Binder binder) {
         List<String> ignored = Stream.of("schema", "catalog", "connection-init-sql", "data-source-properties")
                 .map(name -> "spring.datasource.hikari." + name)
                 .filter(name -> name.endsWith("properties")
@@ -84,7 +84,7 @@ final class R2dbcDatabase {
                         : binder.bind(name, String.class).isBound())
                 .toList();
         if (!ignored.isEmpty()) {
-            throw JdbcAddress.refusal("With R2DBC there is no JDBC pool, so the locks would ignore "
+            throw JdbcAddress.configurationError("With R2DBC there is no JDBC pool, so the locks would ignore "
                     + String.join(" and ", ignored) + ". Move these settings into spring.datasource.url.");
         }
     }
@@ -99,11 +99,11 @@ final class R2dbcDatabase {
         if (factory == null) {
             throw R2dbcUrl.untranslatable("there are several ConnectionFactory beans, and none is primary");
         }
-        OptionsCapableConnectionFactory built = OptionsCapableConnectionFactory.unwrapFrom(factory);
-        if (built == null) {
+        OptionsCapableConnectionFactory optionsCapable = OptionsCapableConnectionFactory.unwrapFrom(factory);
+        if (optionsCapable == null) {
             throw R2dbcUrl.untranslatable("the ConnectionFactory bean does not expose its options");
         }
-        ConnectionFactoryOptions options = built.getOptions();
+        ConnectionFactoryOptions options = optionsCapable.getOptions();
         Map<String, Object> byName = new HashMap<>();
         // The filter of the copy method is the only way to iterate over all options
         Object unused = ConnectionFactoryOptions.builder().from(options, option -> {

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class R2dbcUrl {
 
     /** Options that only tune the pool or the R2DBC driver. */
-    private static final Set<String> WITHOUT_EFFECT = Set.of("""
+    private static final Set<String> IGNORED_OPTIONS = Set.of("""
             acquireRetry backgroundEvictionInterval initialSize maxAcquireTime maxCreateConnectionTime maxIdleTime maxLifeTime
             maxSize maxValidationTime minIdle poolName registerJmx validationDepth validationQuery
             connectTimeout lockWaitTimeout statementTimeout socketTimeout loopResources tcpAbortiveClose tcpKeepAlive tcpNoDelay
@@ -65,7 +65,7 @@ final class R2dbcUrl {
 
     private R2dbcUrl(Map<String, Object> options) {
         remaining = new TreeMap<>(options);
-        remaining.keySet().removeAll(WITHOUT_EFFECT);
+        remaining.keySet().removeAll(IGNORED_OPTIONS);
         // Spring Boot leaves the protocol empty when it removes "pool" from the URL
         remaining.remove("protocol", "");
     }
@@ -75,7 +75,7 @@ final class R2dbcUrl {
     }
 
     static RuntimeException untranslatable(String reason) {
-        return JdbcAddress.refusal("Locks use JDBC alongside R2DBC, but the JDBC URL cannot be derived: " + reason + ". Set spring.datasource.url, spring.datasource.username and spring.datasource.password for" + " the same database, including its schema and TLS options." + " Spring Boot does not create a DataSource bean from them.");
+        return JdbcAddress.configurationError("Locks use JDBC alongside R2DBC, but the JDBC URL cannot be derived: " + reason + ". Set spring.datasource.url, spring.datasource.username and spring.datasource.password for" + " the same database, including its schema and TLS options." + " Spring Boot does not create a DataSource bean from them.");
     }
 
     private JdbcAddress address() {
@@ -118,11 +118,11 @@ final class R2dbcUrl {
 
     /** Converts the R2DBC format, a map or "a=1;b=2", to the server format "-c a=1 -c b=2". */
     private static String serverSettings(Object settings) {
-        Stream<String> all = settings instanceof Map<?, ?> map
-                ? map.entrySet().stream().map(each -> each.getKey() + "=" + each.getValue())
+        Stream<String> entries = settings instanceof Map<?, ?> map
+                ? map.entrySet().stream().map(setting -> setting.getKey() + "=" + setting.getValue())
                 : Arrays.stream(settings.toString().split(";"));
-        return all.filter(each -> !each.isBlank())
-                .map(each -> "-c " + each.strip().replaceAll("[\\\\\\s]", "\\\\$0"))
+        return entries.filter(setting -> !setting.isBlank())
+                .map(setting -> "-c " + setting.strip().replaceAll("[\\\\\\s]", "\\\\$0"))
                 .collect(Collectors.joining(" "));
     }
 
@@ -130,17 +130,17 @@ final class R2dbcUrl {
         sslMode("sslMode", MARIADB_MODES, "verify-full");
         copy("serverSslCert", "serverSslCert");
         copy("tlsProtocol", "enabledSslProtocols");
-        return likeMySql("jdbc:mariadb://");
+        return mySqlStyleUrl("jdbc:mariadb://");
     }
 
     private String mySql() {
         sslMode("sslMode", MYSQL_MODES, "VERIFY_IDENTITY");
         copy("tlsVersion", "tlsVersions");
         copy("serverRSAPublicKeyFile", "serverRSAPublicKeyFile");
-        return likeMySql("jdbc:mysql://");
+        return mySqlStyleUrl("jdbc:mysql://");
     }
 
-    private String likeMySql(String prefix) {
+    private String mySqlStyleUrl(String prefix) {
         Stream.of("allowPublicKeyRetrieval", "createDatabaseIfNotExist", "sessionVariables")
                 .forEach(name -> copy(name, name));
         return prefix + server() + "/" + database();
@@ -163,9 +163,9 @@ final class R2dbcUrl {
      * @param modes maps R2DBC modes to the modes of the JDBC driver
      * @param secureMode the mode for an r2dbcs URL that does not specify one
      */
-    private void sslMode(String property, Map<String, String> modes, String secure) {
+    private void sslMode(String property, Map<String, String> modes, String secureMode) {
         if (Boolean.parseBoolean(take("ssl"))) {
-            properties.put(property, secure);
+            properties.put(property, secureMode);
         }
         for (String option : new String[] {"sslmode", "sslMode"}) {
             String mode = modes.get(String.valueOf(remaining.get(option))

@@ -50,7 +50,7 @@ public final class RedisLocksAutoConfiguration {
     private static final Logger log = LoggerFactory.getLogger(RedisLocksAutoConfiguration.class);
 
     /** The maximum time to wait for a reply from Redis. */
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     @Bean
     @ConditionalOnMissingBean(SharedStateStore.class)
@@ -78,8 +78,8 @@ public final class RedisLocksAutoConfiguration {
         }
 
         @Bean(destroyMethod = "close")
-        RedisWakeUps coordinationRedisWakeUps(RedisConnections redis, OwnProcess own) {
-            return new RedisWakeUps(redis.dedicated(), redis.prefix, own.id());
+        RedisWakeUps coordinationRedisWakeUps(RedisConnections redis, LocalInstance instance) {
+            return new RedisWakeUps(redis.dedicated(), redis.prefix, instance.id());
         }
 
         @Bean(destroyMethod = "close")
@@ -95,24 +95,24 @@ public final class RedisLocksAutoConfiguration {
         }
 
         @Bean(destroyMethod = "close")
-        PolledLeaseStore coordinationPolledLeaseStore(RedisLeaseStore store, RedisWakeUps wakeUps, OwnProcess own) {
+        PolledLeaseStore coordinationPolledLeaseStore(RedisLeaseStore store, RedisWakeUps wakeUps, LocalInstance instance) {
             return new PolledLeaseStore(
-                    store, store::free, wakeUps.wakeUps(), "coordination-free-locks", own.time(), own.scheduler());
+                    store, store::free, wakeUps.wakeUps(), "coordination-free-locks", instance.time(), instance.scheduler());
         }
 
         @Bean(destroyMethod = "close")
         ThreadedLeaseStore coordinationLeaseStore(
-                PolledLeaseStore polled, OwnProcess own, ObjectProvider<NodeIdClaim> claims) {
+                PolledLeaseStore polled, LocalInstance instance, ObjectProvider<NodeIdClaim> claims) {
             ThreadedLeaseStore store =
-                    new ThreadedLeaseStore(polled, "coordination-redis", PATIENCE, own.time(), own.scheduler());
-            Throwable away = claims.stream()
+                    new ThreadedLeaseStore(polled, "coordination-redis", TIMEOUT, instance.time(), instance.scheduler());
+            Throwable connectionFailure = claims.stream()
                     .flatMap(claim -> claim.failure().stream())
                     .filter(failure -> failure instanceof DataAccessResourceFailureException
                             || failure instanceof QueryTimeoutException)
                     .findAny()
                     .orElse(null);
-            String warning = away == null ? store.warning() : null;
-            Throwable problem = away == null ? store.problem() : away;
+            String warning = connectionFailure == null ? store.warning() : null;
+            Throwable problem = connectionFailure == null ? store.problem() : connectionFailure;
             if (problem != null) {
                 log.warn("Redis is not responding, and no locks can be granted until it does: {}", problem.toString());
             } else if (warning != null) {

@@ -21,58 +21,58 @@ final class RedisOrJdbcStateStore implements SharedStateStore {
 
     private final RedisStateStore redis;
     private final DataSources databases;
-    private volatile @Nullable SharedStateStore chosen;
+    private volatile @Nullable SharedStateStore delegate;
 
     RedisOrJdbcStateStore(RedisStateStore redis, DataSources databases) {
         this.redis = redis;
         this.databases = databases;
     }
 
-    private SharedStateStore chosen() {
-        SharedStateStore known = chosen;
-        if (known == null) {
+    private SharedStateStore delegate() {
+        SharedStateStore store = delegate;
+        if (store == null) {
             DataSource database = databases.withStates();
             if (database == null) {
-                known = redis;
-            } else if (StateRows.in(database, databases.jdbc.stateTable()) == StateRows.EMPTY_TABLE
+                store = redis;
+            } else if (StateRows.detect(database, databases.jdbc.stateTable()) == StateRows.EMPTY_TABLE
                     && redis.hasStates()) {
-                known = redis;
+                store = redis;
                 log.warn(
                         "Shared states stay in Redis because the table {} is empty." + " Drop that table: instances of versions 0.1 and 0.2 would use it, and so" + " would this instance if the table had a row or Redis had no state.",
                         databases.jdbc.stateTable());
             } else {
-                known = databases.stateStore(database);
+                store = databases.stateStore(database);
                 log.info(
                         "Shared states stay in the database because it has the table {}." + " To store them in Redis, drop that table while no instance is running.",
                         databases.jdbc.stateTable());
             }
-            chosen = known;
+            delegate = store;
         }
-        return known;
+        return store;
     }
 
     @Override
     public @Nullable StoredState load(String machine, String key) throws Exception {
-        return chosen().load(machine, key);
+        return delegate().load(machine, key);
     }
 
     @Override
     public boolean replace(String machine, String key, String expected, StoredState next) throws Exception {
-        return chosen().replace(machine, key, expected, next);
+        return delegate().replace(machine, key, expected, next);
     }
 
     @Override
     public boolean isInTransaction() {
-        return chosen().isInTransaction();
+        return delegate().isInTransaction();
     }
 
     @Override
-    public void afterTransaction(Consumer<Boolean> stays) {
-        chosen().afterTransaction(stays);
+    public void afterTransaction(Consumer<Boolean> committed) {
+        delegate().afterTransaction(committed);
     }
 
     @Override
     public SharedStateStore outsideOfTransactions() {
-        return chosen().outsideOfTransactions();
+        return delegate().outsideOfTransactions();
     }
 }

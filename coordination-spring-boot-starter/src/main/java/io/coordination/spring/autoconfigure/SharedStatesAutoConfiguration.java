@@ -30,14 +30,14 @@ public final class SharedStatesAutoConfiguration {
 
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass({DataSource.class, JdbcTemplate.class, DataSourceScriptDatabaseInitializer.class})
-    @Conditional(OneDataSource.class)
+    @Conditional(SingleDataSourceCondition.class)
     @ConditionalOnMissingBean(SharedStateStore.class)
     @Import(DataSources.class)
     static class InDatabase {
 
         @Bean
         TableInitializerBean coordinationStateTableInitializer(DataSources databases) {
-            return new TableInitializerBean(databases.initializer(Table.STATE, databases.ofStates()));
+            return new TableInitializerBean(databases.initializer(Table.STATE, databases.forStates()));
         }
 
         @Bean

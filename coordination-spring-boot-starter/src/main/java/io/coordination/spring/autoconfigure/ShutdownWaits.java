@@ -27,7 +27,7 @@ final class ShutdownWaits implements AutoCloseable {
 
     private static final long POLL_MILLIS = 100;
 
-    private final Executor later =
+    private final Executor pollExecutor =
             CompletableFuture.delayedExecutor(POLL_MILLIS, TimeUnit.MILLISECONDS, ShutdownWaits::startThread);
     private final CompletableFuture<Boolean> storeTimeout = new CompletableFuture<>();
     private volatile boolean isClosed;
@@ -40,12 +40,12 @@ final class ShutdownWaits implements AutoCloseable {
         if (executor.current().isEmpty()) {
             return finished;
         }
-        String closing = RunningBody.threadName();
+        String closingThread = RunningBody.threadName();
         // Queued operations may be waiting for the turn that the closing thread holds
-        return until(() -> executor.operations().stream()
+        return pollUntil(() -> executor.operations().stream()
                 .filter(operation ->
                         operation.state() != OperationState.WAITING && operation.state() != OperationState.QUEUED)
-                .allMatch(operation -> closing.equals(operation.thread())));
+                .allMatch(operation -> closingThread.equals(operation.thread())));
     }
 
     /**
@@ -54,10 +54,10 @@ final class ShutdownWaits implements AutoCloseable {
      */
     CompletableFuture<?> forLocks(DistributedLockManager locks) {
         // Outside a lock scope, the closing thread may have passed its leases to other threads
-        Thread closing = locks.current().isPresent() ? Thread.currentThread() : null;
-        Predicate<Thread> isStuck = thread -> thread.equals(closing) || RunningBody.isExiting(thread);
+        Thread closingThread = locks.current().isPresent() ? Thread.currentThread() : null;
+        Predicate<Thread> isStuck = thread -> thread.equals(closingThread) || RunningBody.isExiting(thread);
         CompletableFuture<?> released = locks.whenIdle();
-        return until(() -> locks.locks().stream().noneMatch(lock -> hasWork(lock, locks, isStuck)))
+        return pollUntil(() -> locks.locks().stream().noneMatch(lock -> hasWork(lock, locks, isStuck)))
                 .thenCompose(ended ->
                         forStore(locks.locks().isEmpty() ? released : CompletableFuture.completedFuture(true)));
     }
@@ -82,17 +82,17 @@ final class ShutdownWaits implements AutoCloseable {
                 call, storeTimeout.completeOnTimeout(true, STORE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS));
     }
 
-    private CompletableFuture<Boolean> until(BooleanSupplier condition) {
-        CompletableFuture<Boolean> met = new CompletableFuture<>();
-        poll(condition, met);
-        return met;
+    private CompletableFuture<Boolean> pollUntil(BooleanSupplier condition) {
+        CompletableFuture<Boolean> result = new CompletableFuture<>();
+        poll(condition, result);
+        return result;
     }
 
-    private void poll(BooleanSupplier condition, CompletableFuture<Boolean> met) {
+    private void poll(BooleanSupplier condition, CompletableFuture<Boolean> result) {
         if (condition.getAsBoolean()) {
-            met.complete(true);
+            result.complete(true);
         } else if (!isClosed) {
-            later.execute(() -> poll(condition, met));
+            pollExecutor.execute(() -> poll(condition, result));
         }
     }
 

@@ -19,18 +19,18 @@ enum StateRows {
     PRESENT;
 
     /** Uses a separate connection, because PostgreSQL would abort the caller's transaction if the table is missing. */
-    static StateRows in(DataSource dataSource, String table) {
-        try (Connection own = dataSource.getConnection()) {
-            JdbcTemplate jdbc = new JdbcTemplate(new SingleConnectionDataSource(own, true));
+    static StateRows detect(DataSource dataSource, String table) {
+        try (Connection connection = dataSource.getConnection()) {
+            JdbcTemplate jdbc = new JdbcTemplate(new SingleConnectionDataSource(connection, true));
             return NetworkTimeout.during(
-                    own,
+                    connection,
                     () -> jdbc.queryForObject("select min(id) from " + table, String.class) == null
                             ? EMPTY_TABLE
                             : PRESENT);
         } catch (BadSqlGrammarException missing) {
             return NO_TABLE;
-        } catch (SQLException silent) {
-            throw new CannotGetJdbcConnectionException("Could not determine whether the database has the table " + table, silent);
+        } catch (SQLException failure) {
+            throw new CannotGetJdbcConnectionException("Could not determine whether the database has the table " + table, failure);
         }
     }
 }

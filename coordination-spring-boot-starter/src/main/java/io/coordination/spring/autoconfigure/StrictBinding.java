@@ -40,33 +40,33 @@ final class StrictBinding implements ConfigurationPropertiesBindHandlerAdvisor {
     }
 
     @Override
-    public BindHandler apply(BindHandler others) {
-        return new Diversion(others);
+    public BindHandler apply(BindHandler parent) {
+        return new RedirectingBindHandler(parent);
     }
 
     /**
      * A handler cannot change the sources of its binder, so this handler makes Spring Boot's binder skip the
      * coordination properties and returns the result of a second binder.
      */
-    private final class Diversion extends AbstractBindHandler {
+    private final class RedirectingBindHandler extends AbstractBindHandler {
 
-        private final BindHandler others;
-        private boolean isOurs;
+        private final BindHandler parent;
+        private boolean isCoordinationTarget;
         private @Nullable Object bound;
 
-        Diversion(BindHandler others) {
-            super(others);
-            this.others = others;
+        RedirectingBindHandler(BindHandler parent) {
+            super(parent);
+            this.parent = parent;
         }
 
         @Override
         public <T> @Nullable Bindable<T> onStart(
                 ConfigurationPropertyName name, Bindable<T> target, BindContext context) {
-            isOurs = context.getDepth() == 0 && target.getType().resolve() == CoordinationProperties.class;
-            if (!isOurs) {
+            isCoordinationTarget = context.getDepth() == 0 && target.getType().resolve() == CoordinationProperties.class;
+            if (!isCoordinationTarget) {
                 return super.onStart(name, target, context);
             }
-            bound = bind(target, context.getSources(), others);
+            bound = bind(target, context.getSources(), parent);
             return null;
         }
 
@@ -79,7 +79,7 @@ final class StrictBinding implements ConfigurationPropertiesBindHandlerAdvisor {
         public @Nullable Object onFailure(
                 ConfigurationPropertyName name, Bindable<?> target, BindContext context, Exception error)
                 throws Exception {
-            if (isOurs) {
+            if (isCoordinationTarget) {
                 throw error;
             }
             return super.onFailure(name, target, context, error);
@@ -89,24 +89,24 @@ final class StrictBinding implements ConfigurationPropertiesBindHandlerAdvisor {
         public void onFinish(
                 ConfigurationPropertyName name, Bindable<?> target, BindContext context, @Nullable Object result)
                 throws Exception {
-            if (!isOurs) {
+            if (!isCoordinationTarget) {
                 super.onFinish(name, target, context, result);
             }
         }
     }
 
-    private Object bind(Bindable<?> target, Iterable<ConfigurationPropertySource> sources, BindHandler others) {
+    private Object bind(Bindable<?> target, Iterable<ConfigurationPropertySource> sources, BindHandler parent) {
         EnvironmentVariables variables = new EnvironmentVariables(sources);
         Map<ConfigurationPropertyName, String> problems = new LinkedHashMap<>(variables.problems());
         PlaceholdersResolver placeholders = placeholders(sources);
-        FormattingConversionService ofApplication = new FormattingConversionService();
-        ApplicationConversionService.addBeans(ofApplication, beans, ConfigurationPropertiesBinding.VALUE);
+        FormattingConversionService applicationConverters = new FormattingConversionService();
+        ApplicationConversionService.addBeans(applicationConverters, beans, ConfigurationPropertiesBinding.VALUE);
         BindHandler handler =
-                new PropertyReader(new ValidationBindHandler(others, new Report(problems)), problems, placeholders);
+                new PropertyReader(new ValidationBindHandler(parent, new ProblemReporter(problems)), problems, placeholders);
         return new Binder(
                         variables.sources(),
                         placeholders,
-                        List.of(ofApplication, ApplicationConversionService.getSharedInstance()),
+                        List.of(applicationConverters, ApplicationConversionService.getSharedInstance()),
                         null,
                         null,
                         null)
@@ -115,18 +115,18 @@ final class StrictBinding implements ConfigurationPropertiesBindHandlerAdvisor {
 
     /** A {@code PropertySourcesPlaceholderConfigurer} may have sources that the environment lacks. */
     private PlaceholdersResolver placeholders(Iterable<ConfigurationPropertySource> sources) {
-        List<PropertySource<?>> all = new ArrayList<>();
-        environment.getPropertySources().forEach(all::add);
+        List<PropertySource<?>> propertySources = new ArrayList<>();
+        environment.getPropertySources().forEach(propertySources::add);
         for (ConfigurationPropertySource source : sources) {
-            if (source.getUnderlyingSource() instanceof PropertySource<?> further && !all.contains(further)) {
-                all.add(further);
+            if (source.getUnderlyingSource() instanceof PropertySource<?> additional && !propertySources.contains(additional)) {
+                propertySources.add(additional);
             }
         }
-        return new PropertySourcesPlaceholdersResolver(all);
+        return new PropertySourcesPlaceholdersResolver(propertySources);
     }
 
     /** Reports the collected problems. If there are none, Spring Boot validates the properties itself. */
-    private record Report(Map<ConfigurationPropertyName, String> problems) implements Validator {
+    private record ProblemReporter(Map<ConfigurationPropertyName, String> problems) implements Validator {
 
         @Override
         public boolean supports(Class<?> type) {
@@ -135,7 +135,7 @@ final class StrictBinding implements ConfigurationPropertiesBindHandlerAdvisor {
 
         @Override
         public void validate(Object properties, Errors errors) {
-            problems.forEach((name, what) -> errors.reject("invalid", name + ": " + what));
+            problems.forEach((name, problem) -> errors.reject("invalid", name + ": " + problem));
             ((CoordinationProperties) properties).validate(properties, errors);
         }
     }

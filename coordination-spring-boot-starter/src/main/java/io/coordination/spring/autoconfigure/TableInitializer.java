@@ -55,17 +55,17 @@ final class TableInitializer extends AbstractScriptDatabaseInitializer implement
      * If several instances create the table concurrently, only one succeeds. The others find the table on their next
      * attempt.
      */
-    private static final int ATTEMPTS = 5;
+    private static final int MAX_ATTEMPTS = 5;
 
-    private static final long PAUSE = TimeUnit.SECONDS.toNanos(1);
+    private static final long RETRY_DELAY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final Table table;
     private final String name;
     private final DataSource dataSource;
     private final Runnable precondition;
     private final boolean isRequired;
-    private volatile boolean isLate;
-    private volatile boolean isWaiting;
+    private volatile boolean isDeferred;
+    private volatile boolean isPending;
     private volatile boolean isClosed;
 
     /** A coordination table, with the class path script that creates it and its name in that script. */
@@ -121,13 +121,13 @@ final class TableInitializer extends AbstractScriptDatabaseInitializer implement
     }
 
     /** {@return whether the table may still be missing because the database was unavailable} */
-    boolean isLate() {
-        return isLate;
+    boolean isDeferred() {
+        return isDeferred;
     }
 
     /** {@return whether the creation of the table is still waiting for the database to respond} */
-    boolean isWaiting() {
-        return isWaiting;
+    boolean isPending() {
+        return isPending;
     }
 
     /** Checks the URL if possible, which avoids opening a connection for each table. */
@@ -141,24 +141,24 @@ final class TableInitializer extends AbstractScriptDatabaseInitializer implement
 
     @Override
     protected void runScripts(Scripts scripts) {
-        ResourceDatabasePopulator ours = new ResourceDatabasePopulator();
-        scripts.forEach(script -> ours.addScript(withName(script)));
-        ours.setSqlScriptEncoding(StandardCharsets.UTF_8.name());
+        ResourceDatabasePopulator populator = new ResourceDatabasePopulator();
+        scripts.forEach(script -> populator.addScript(withName(script)));
+        populator.setSqlScriptEncoding(StandardCharsets.UTF_8.name());
         // Preserve block comments, which Spring would strip, because MySQL and MariaDB read settings from them
-        ours.setBlockCommentStartDelimiter("/*-");
+        populator.setBlockCommentStartDelimiter("/*-");
         try {
-            create(ours);
+            create(populator);
         } catch (DataAccessException failure) {
-            if (!isAway(failure)) {
-                failOrGoOnWithout(failure);
+            if (!isConnectionFailure(failure)) {
+                handleCreationFailure(failure);
                 return;
             }
-            isLate = true;
-            isWaiting = true;
+            isDeferred = true;
+            isPending = true;
             log.info("The database is not responding. The table {} will be created as soon as it does.", name);
             Workers.onDemand("coordination-tables").execute(() -> {
-                createLater(ours);
-                isWaiting = false;
+                createLater(populator);
+                isPending = false;
             });
         }
     }
@@ -167,7 +167,7 @@ final class TableInitializer extends AbstractScriptDatabaseInitializer implement
      * Fails the startup or continues without the table. An application that has merely added the starter must start on
      * any embedded database.
      */
-    private void failOrGoOnWithout(DataAccessException failure) {
+    private void handleCreationFailure(DataAccessException failure) {
         if (table == Table.DURABLE || table == Table.JOB) {
             log.debug("The optional tables of {} could not be created", table.script, failure);
             return;
@@ -183,8 +183,8 @@ final class TableInitializer extends AbstractScriptDatabaseInitializer implement
             }
             log.info(reason);
             return;
-        } catch (SQLException silent) {
-            failure.addSuppressed(silent);
+        } catch (SQLException connectionFailure) {
+            failure.addSuppressed(connectionFailure);
         }
         throw new UncategorizedScriptException(
                 "The table " + name + " could not be created." + advice
@@ -195,8 +195,8 @@ final class TableInitializer extends AbstractScriptDatabaseInitializer implement
     private String howToCreate() {
         try (Connection connection = dataSource.getConnection()) {
             return " " + new TableScript(connection, name, table.nameInScript).howToCreate();
-        } catch (SQLException silent) {
-            log.debug("Could not determine which script the database needs", silent);
+        } catch (SQLException connectionFailure) {
+            log.debug("Could not determine which script the database needs", connectionFailure);
             return "";
         }
     }
@@ -208,7 +208,7 @@ final class TableInitializer extends AbstractScriptDatabaseInitializer implement
                 run(scripts);
                 return;
             } catch (DataAccessException failure) {
-                if (attempt == ATTEMPTS || isAway(failure)) {
+                if (attempt == MAX_ATTEMPTS || isConnectionFailure(failure)) {
                     throw failure;
                 }
             }
@@ -221,19 +221,19 @@ final class TableInitializer extends AbstractScriptDatabaseInitializer implement
                 scripts.execute(new SingleConnectionDataSource(connection, true));
                 return scripts;
             });
-        } catch (SQLException silent) {
-            throw new CannotGetJdbcConnectionException("Could not obtain a connection to create the table " + name, silent);
+        } catch (SQLException connectionFailure) {
+            throw new CannotGetJdbcConnectionException("Could not obtain a connection to create the table " + name, connectionFailure);
         }
     }
 
     private void createLater(ResourceDatabasePopulator scripts) {
         while (!isClosed) {
-            LockSupport.parkNanos(PAUSE);
+            LockSupport.parkNanos(RETRY_DELAY_NANOS);
             try {
                 create(scripts);
                 return;
             } catch (DataAccessException | InvalidConfigurationPropertyValueException failure) {
-                if (!isAway(failure)) {
+                if (!isConnectionFailure(failure)) {
                     log.error("The table {} could not be created.{}", name, howToCreate(), failure);
                     return;
                 }
@@ -242,7 +242,7 @@ final class TableInitializer extends AbstractScriptDatabaseInitializer implement
     }
 
     /** Whether a connection could not be obtained or was lost. */
-    static boolean isAway(Throwable failure) {
+    static boolean isConnectionFailure(Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof SQLException sql
                     && (sql instanceof SQLTransientConnectionException
@@ -268,10 +268,10 @@ final class TableInitializer extends AbstractScriptDatabaseInitializer implement
         }
     }
 
-    private static DatabaseInitializationSettings settings(String script, SchemaInitialization when) {
+    private static DatabaseInitializationSettings settings(String script, SchemaInitialization mode) {
         DatabaseInitializationSettings settings = new DatabaseInitializationSettings();
         settings.setSchemaLocations(List.of("classpath:" + script));
-        settings.setMode(DatabaseInitializationMode.valueOf(when.name()));
+        settings.setMode(DatabaseInitializationMode.valueOf(mode.name()));
         return settings;
     }
 }

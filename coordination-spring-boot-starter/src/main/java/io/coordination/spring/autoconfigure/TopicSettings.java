@@ -23,13 +23,13 @@ final class TopicSettings {
 
     private static final Logger log = LoggerFactory.getLogger(TopicSettings.class);
 
-    private static final String SPELL_IT =
+    private static final String EXACT_NAME_ADVICE =
             " A durable topic must be configured with its exact name: add an entry under" + " coordination.messages.topics in a configuration file or in SPRING_APPLICATION_JSON.";
 
     private final Map<String, Topic> topics;
     private final Set<String> durable;
     private final VariableNames variables;
-    private final Set<String> warnedOf = ConcurrentHashMap.newKeySet();
+    private final Set<String> warnedEntries = ConcurrentHashMap.newKeySet();
 
     TopicSettings(MessageProperties properties, Environment environment) {
         topics = properties.topics();
@@ -38,9 +38,9 @@ final class TopicSettings {
     }
 
     /** Returns the subscriber with the configured topic settings applied. */
-    Subscriber<?> configured(Subscriber<?> subscriber) {
+    Subscriber<?> configure(Subscriber<?> subscriber) {
         Topic topic = topics.get(variables.entryFor(subscriber.topic()));
-        return topic == null ? subscriber : subscriber.withOptions(topic.over(subscriber.options()));
+        return topic == null ? subscriber : subscriber.withOptions(topic.applyTo(subscriber.options()));
     }
 
     /** Returns the key of the entry that determines when the messages of a topic are sent. */
@@ -49,12 +49,12 @@ final class TopicSettings {
         if (entry.equals(topic) || !durable.contains(entry)) {
             return entry;
         }
-        if (warnedOf.add(entry)) {
+        if (warnedEntries.add(entry)) {
             log.warn(
                     "Messages of the topic \"{}\" are not durable: an environment variable makes \"{}\" durable instead.{}",
                     topic,
                     entry,
-                    SPELL_IT);
+                    EXACT_NAME_ADVICE);
         }
         return topic;
     }
@@ -63,8 +63,8 @@ final class TopicSettings {
     void check(Set<String> subscribed) {
         List<String> problems = new ArrayList<>(variables.ambiguities(subscribed));
         for (Variable variable : variables.byLetters().values()) {
-            if (durable.contains(variable.entry()) && !isExact(variable, variable.fitting(subscribed))) {
-                problems.add("The environment variable " + variable.name() + " is read as a setting of the topic \"" + variable.entry() + "\", which has no listener on this instance." + SPELL_IT);
+            if (durable.contains(variable.entry()) && !isExact(variable, variable.matching(subscribed))) {
+                problems.add("The environment variable " + variable.name() + " is read as a setting of the topic \"" + variable.entry() + "\", which has no listener on this instance." + EXACT_NAME_ADVICE);
             }
         }
         if (!problems.isEmpty()) {

@@ -45,8 +45,8 @@ record VariableSource(
     }
 
     private boolean isHidden(ConfigurationPropertyName name) {
-        for (ConfigurationPropertyName each : hidden) {
-            if (each.equals(name) || each.isAncestorOf(name)) {
+        for (ConfigurationPropertyName hiddenName : hidden) {
+            if (hiddenName.equals(name) || hiddenName.isAncestorOf(name)) {
                 return true;
             }
         }

@@ -28,8 +28,8 @@ final class Attributes {
     private Attributes() {}
 
     /** Compares a value with an earlier value of the same attribute. */
-    static boolean isSame(Type type, @Nullable Object one, @Nullable Object other, SessionFactoryImplementor factory) {
-        return isSame(type, one, other, factory, Collections.BY_IDENTITY);
+    static boolean isSame(Type type, @Nullable Object first, @Nullable Object second, SessionFactoryImplementor factory) {
+        return isSame(type, first, second, factory, Collections.BY_IDENTITY);
     }
 
     /** Compares the state of an entity with that of its copy in another session. */
@@ -39,9 +39,9 @@ final class Attributes {
     }
 
     private static boolean areSame(
-            Type[] types, Object[] one, Object[] other, SessionFactoryImplementor factory, Collections collections) {
+            Type[] types, Object[] first, Object[] second, SessionFactoryImplementor factory, Collections collections) {
         for (int i = 0; i < types.length; i++) {
-            if (!isSame(types[i], one[i], other[i], factory, collections)) {
+            if (!isSame(types[i], first[i], second[i], factory, collections)) {
                 return false;
             }
         }
@@ -50,30 +50,30 @@ final class Attributes {
 
     private static boolean isSame(
             Type type,
-            @Nullable Object one,
-            @Nullable Object other,
+            @Nullable Object first,
+            @Nullable Object second,
             SessionFactoryImplementor factory,
             Collections collections) {
-        if (one == other || !isLoaded(one) || isVirtual(type)) {
+        if (first == second || !isLoaded(first) || isVirtual(type)) {
             return true;
         }
         if (type.isCollectionType()) {
-            return collections == Collections.IGNORED || isFlushedReplacement(one, other);
+            return collections == Collections.IGNORED || isFlushedReplacement(first, second);
         }
-        if (one == null || other == null || !isLoaded(other) || type.isAnyType()) {
+        if (first == null || second == null || !isLoaded(second) || type.isAnyType()) {
             return false;
         }
         if (type instanceof ComponentType embeddable) {
-            return one.getClass() == other.getClass()
+            return first.getClass() == second.getClass()
                     && areSame(
                             embeddable.getSubtypes(),
-                            embeddable.getPropertyValues(one),
-                            embeddable.getPropertyValues(other),
+                            embeddable.getPropertyValues(first),
+                            embeddable.getPropertyValues(second),
                             factory,
                             collections);
         }
-        return type.isEqual(one, other, factory)
-                || (type instanceof BasicType<?> basic && Objects.deepEquals(stored(basic, one), stored(basic, other)));
+        return type.isEqual(first, second, factory)
+                || (type instanceof BasicType<?> basic && Objects.deepEquals(toStoredValue(basic, first), toStoredValue(basic, second)));
     }
 
     /** After a flush, a replaced collection remains in the loaded state but no longer has a role. */
@@ -95,7 +95,7 @@ final class Attributes {
      * {@code equals}.
      */
     @SuppressWarnings("unchecked")
-    private static <T> Object stored(BasicType<T> type, Object value) {
+    private static <T> Object toStoredValue(BasicType<T> type, Object value) {
         return type.getValueConverter() == null && HibernateVersions.isJson(type.getJdbcType())
                 ? type.getJavaTypeDescriptor().toString((T) value)
                 : type.convertToRelationalValue(value);

@@ -21,29 +21,29 @@ import org.hibernate.engine.spi.SessionImplementor;
  */
 final class CurrentRows implements AutoCloseable {
 
-    private final SessionImplementor copies;
+    private final SessionImplementor copySession;
 
     CurrentRows(SessionImplementor session, Connection connection, int batchSize) {
         // Use the public types, because the return types of their SPI counterparts differ between versions
         SessionFactory factory = session.getFactory();
-        copies = (SessionImplementor) factory.withOptions()
+        copySession = (SessionImplementor) factory.withOptions()
                 .connection(connection)
                 .autoJoinTransactions(false)
                 .flushMode(FlushMode.MANUAL)
                 .tenantIdentifier(session.getTenantIdentifierValue())
                 .openSession();
-        copies.setCacheMode(CacheMode.IGNORE);
-        copies.setFetchBatchSize(batchSize);
-        List.copyOf(copies.getLoadQueryInfluencers().getEnabledFilterNames()).forEach(copies::disableFilter);
+        copySession.setCacheMode(CacheMode.IGNORE);
+        copySession.setFetchBatchSize(batchSize);
+        List.copyOf(copySession.getLoadQueryInfluencers().getEnabledFilterNames()).forEach(copySession::disableFilter);
         session.getLoadQueryInfluencers()
                 .getEnabledFilterNames()
                 .forEach(name -> enable(session.getEnabledFilter(name)));
     }
 
     private void enable(Filter original) {
-        Filter filter = copies.enableFilter(original.getName());
+        Filter filter = copySession.enableFilter(original.getName());
         for (String name :
-                copies.getFactory().getFilterDefinition(original.getName()).getParameterNames()) {
+                copySession.getFactory().getFilterDefinition(original.getName()).getParameterNames()) {
             Object value = HibernateVersions.parameter(original, name);
             if (value instanceof Collection<?> values) {
                 filter.setParameterList(name, values);
@@ -57,23 +57,23 @@ final class CurrentRows implements AutoCloseable {
      * Compares the entities and their collections with the database and records the differences. Does not modify their
      * session.
      */
-    void compare(List<LoadedEntity> ofOneType) {
+    void compare(List<LoadedEntity> sameTypeEntities) {
         List<?> found = HibernateVersions.load(
-                copies,
-                ofOneType.get(0).persister().getMappedClass(),
-                ofOneType.stream().map(LoadedEntity::id).toList());
+                copySession,
+                sameTypeEntities.get(0).persister().getMappedClass(),
+                sameTypeEntities.stream().map(LoadedEntity::id).toList());
         Map<String, List<Pair>> byRole = new LinkedHashMap<>();
         for (int i = 0; i < found.size(); i++) {
             Object copy = Hibernate.unproxy(found.get(i));
-            LoadedEntity entity = ofOneType.get(i);
+            LoadedEntity entity = sameTypeEntities.get(i);
             if (copy == null) {
-                entity.foundNoRow();
+                entity.markDeleted();
                 continue;
             }
-            entity.compareWith(copies.getPersistenceContextInternal().getEntry(copy), copy);
+            entity.compareWith(copySession.getPersistenceContextInternal().getEntry(copy), copy);
             for (LoadedCollection collection : entity.collections()) {
                 byRole.computeIfAbsent(collection.role(), role -> new ArrayList<>())
-                        .add(new Pair(collection, collection.counterpartIn(copies, copy)));
+                        .add(new Pair(collection, collection.counterpartIn(copySession, copy)));
             }
         }
         byRole.values().forEach(this::compareCollections);
@@ -81,17 +81,17 @@ final class CurrentRows implements AutoCloseable {
 
     private record Pair(LoadedCollection original, PersistentCollection<?> copy) {}
 
-    private void compareCollections(List<Pair> ofOneRole) {
+    private void compareCollections(List<Pair> sameRolePairs) {
         // The batch must not include collections that the application has not loaded
-        PersistenceContext context = copies.getPersistenceContextInternal();
+        PersistenceContext context = copySession.getPersistenceContextInternal();
         context.getBatchFetchQueue().clear();
-        for (Pair pair : ofOneRole) {
+        for (Pair pair : sameRolePairs) {
             if (!pair.copy().wasInitialized()) {
                 context.getBatchFetchQueue()
                         .addBatchLoadableCollection(pair.copy(), context.getCollectionEntry(pair.copy()));
             }
         }
-        for (Pair pair : ofOneRole) {
+        for (Pair pair : sameRolePairs) {
             pair.copy().forceInitialization();
             pair.original().compareWith(pair.copy());
         }
@@ -99,6 +99,6 @@ final class CurrentRows implements AutoCloseable {
 
     @Override
     public void close() {
-        copies.close();
+        copySession.close();
     }
 }

@@ -47,21 +47,21 @@ enum DriverStatus {
     static boolean mayHaveRunStatements(Connection connection) throws SQLException {
         for (DriverStatus driver : values()) {
             if (driver.type != null && connection.isWrapperFor(driver.type)) {
-                return driver.ask(connection.unwrap(driver.type));
+                return driver.readStatus(connection.unwrap(driver.type));
             }
         }
         return true;
     }
 
-    private boolean ask(Object connection) {
+    private boolean readStatus(Object connection) {
         try {
             Object value = connection;
             for (String getter : getters) {
                 value = value.getClass().getMethod(getter).invoke(value);
             }
             return hasBegun.test(value);
-        } catch (ReflectiveOperationException | RuntimeException otherVersion) {
-            log.debug("Cannot determine from the {} driver whether its transaction has begun", this, otherVersion);
+        } catch (ReflectiveOperationException | RuntimeException incompatibleVersion) {
+            log.debug("Cannot determine from the {} driver whether its transaction has begun", this, incompatibleVersion);
             return true;
         }
     }

@@ -36,10 +36,10 @@ final class HibernateSessions {
     private final StaleReadWarnings warnings;
     private final TransactionSnapshots snapshots;
     private final SessionConnections connections = new SessionConnections();
-    private final Map<SessionImplementor, History> histories = Collections.synchronizedMap(new WeakHashMap<>());
+    private final Map<SessionImplementor, SessionState> sessionStates = Collections.synchronizedMap(new WeakHashMap<>());
 
     /** Accessed only by the session's thread. */
-    private static final class History {
+    private static final class SessionState {
         int budget = BUDGET_PER_SESSION;
         boolean isRefreshing;
 
@@ -59,31 +59,31 @@ final class HibernateSessions {
     void refresh(Object delegate, Lease lease) {
         SessionImplementor session = (SessionImplementor) delegate;
         PersistenceContext context = session.getPersistenceContextInternal();
-        History history = histories.computeIfAbsent(session, unused -> new History());
-        if (history.isRefreshing
+        SessionState state = sessionStates.computeIfAbsent(session, unused -> new SessionState());
+        if (state.isRefreshing
                 || context.isFlushing()
                 || context.getCascadeLevel() > 0
                 || !context.isLoadFinished()) {
             // An entity listener is acquiring the lock, and Hibernate must not be re-entered
             return;
         }
-        Lease outermost = history.outermost.get();
+        Lease outermost = state.outermost.get();
         if (outermost == null || !StaleReadWarnings.isHeld(outermost)) {
-            history.outermost = new WeakReference<>(lease);
+            state.outermost = new WeakReference<>(lease);
         }
-        history.isRefreshing = true;
+        state.isRefreshing = true;
         try {
             checkSnapshot(session, lease);
             if (context.getNumberOfManagedEntities() > 0) {
-                refresh(session, history, lease);
+                refresh(session, state, lease);
             }
-        } catch (JDBCException failed) {
+        } catch (JDBCException failure) {
             // An aborted transaction cannot save anything, and the locked work may begin a new one
-            if (!TRANSACTION_ABORTED.equals(failed.getSQLState())) {
-                throw session.getExceptionConverter().convert(failed);
+            if (!TRANSACTION_ABORTED.equals(failure.getSQLState())) {
+                throw session.getExceptionConverter().convert(failure);
             }
         } finally {
-            history.isRefreshing = false;
+            state.isRefreshing = false;
         }
     }
 
@@ -100,10 +100,10 @@ final class HibernateSessions {
         }
     }
 
-    private void refresh(SessionImplementor session, History history, Lease lease) {
-        int limit = Math.max(ROWS_PER_LOCK_BEYOND_BUDGET, Math.min(ROWS_PER_LOCK, history.budget));
+    private void refresh(SessionImplementor session, SessionState state, Lease lease) {
+        int limit = Math.max(ROWS_PER_LOCK_BEYOND_BUDGET, Math.min(ROWS_PER_LOCK, state.budget));
         Selection selection = new Selection(session, lease.resource().key(), limit);
-        history.budget = Math.max(0, history.budget - selection.rows());
+        state.budget = Math.max(0, state.budget - selection.rows());
         if (!selection.isComplete()) {
             warnings.report(StaleRead.TOO_MANY, lease, limit);
         }
@@ -113,29 +113,29 @@ final class HibernateSessions {
         }
         connections.use(session, connection -> {
             try (CurrentRows rows = new CurrentRows(session, connection, entities.size())) {
-                selection.byType().forEach(ofOneType -> compare(rows, ofOneType, lease));
+                selection.byType().forEach(sameTypeEntities -> compare(rows, sameTypeEntities, lease));
             }
             entities.forEach(LoadedEntity::update);
             // Update collections last, because sets depend on the hash codes of their elements
             entities.forEach(entity -> entity.collections().forEach(LoadedCollection::update));
         });
         // Changes made under an outer lock are normal, and harmful only if the row has changed too
-        boolean isOutermost = history.outermost.get() == lease;
+        boolean isOutermost = state.outermost.get() == lease;
         entities.stream()
                 .flatMap(entity -> isOutermost ? entity.pendingChanges() : entity.conflictingChanges())
                 .findFirst()
                 .ifPresent(changed -> warnings.report(StaleRead.CHANGED, lease, changed));
     }
 
-    private void compare(CurrentRows rows, List<LoadedEntity> ofOneType, Lease lease) {
+    private void compare(CurrentRows rows, List<LoadedEntity> sameTypeEntities, Lease lease) {
         try {
-            rows.compare(ofOneType);
-        } catch (JDBCException failed) {
-            throw failed;
-        } catch (RuntimeException unusualMapping) {
+            rows.compare(sameTypeEntities);
+        } catch (JDBCException failure) {
+            throw failure;
+        } catch (RuntimeException mappingFailure) {
             // The session is unmodified, so the application behaves as it would without the comparison
             warnings.report(
-                    StaleRead.NOT_READABLE, lease, ofOneType.get(0).persister().getEntityName(), unusualMapping);
+                    StaleRead.NOT_READABLE, lease, sameTypeEntities.get(0).persister().getEntityName(), mappingFailure);
         }
     }
 }

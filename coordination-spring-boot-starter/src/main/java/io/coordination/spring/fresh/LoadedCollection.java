@@ -62,8 +62,8 @@ final class LoadedCollection {
     }
 
     /** Returns the corresponding collection in another session, which may be uninitialized. */
-    PersistentCollection<?> counterpartIn(SessionImplementor other, Object ownerThere) {
-        return (PersistentCollection<?>) type.getCollection(entry.getLoadedKey(), other, ownerThere, false);
+    PersistentCollection<?> counterpartIn(SessionImplementor other, Object ownerCopy) {
+        return (PersistentCollection<?>) type.getCollection(entry.getLoadedKey(), other, ownerCopy, false);
     }
 
     void compareWith(PersistentCollection<?> copy) {

@@ -97,7 +97,7 @@ final class LoadedEntity {
         return loaded == null ? values : loaded;
     }
 
-    boolean needsReading() {
+    boolean needsReload() {
         return !hasDatabaseLock(entry) || !collections.isEmpty();
     }
 
@@ -114,9 +114,9 @@ final class LoadedEntity {
         return collections;
     }
 
-    void compareWith(EntityEntry ofCopy, Object copy) {
-        Object[] current = loadedState(ofCopy, ofCopy.getPersister().getValues(copy));
-        if (ofCopy.getPersister() != persister()) {
+    void compareWith(EntityEntry copyEntry, Object copy) {
+        Object[] current = loadedState(copyEntry, copyEntry.getPersister().getValues(copy));
+        if (copyEntry.getPersister() != persister()) {
             row = Row.DELETED;
         } else if (!Attributes.areSameExceptCollections(
                 types, loadedState(entry, values), current, session.getFactory())) {
@@ -124,17 +124,17 @@ final class LoadedEntity {
         }
     }
 
-    void foundNoRow() {
+    void markDeleted() {
         row = Row.DELETED;
     }
 
     /** Describes the entity and its collections, if they have unflushed changes. */
     Stream<String> pendingChanges() {
-        Stream<String> ofCollections =
+        Stream<String> changedCollections =
                 collections.stream().filter(LoadedCollection::isChanged).map(each -> "The collection " + each.role());
         return isChanged && !hasDatabaseLock(entry)
-                ? Stream.concat(Stream.of("An entity of type " + entry.getEntityName()), ofCollections)
-                : ofCollections;
+                ? Stream.concat(Stream.of("An entity of type " + entry.getEntityName()), changedCollections)
+                : changedCollections;
     }
 
     /** Same as {@link #pendingChanges}, but only if the row has changed too. */
@@ -168,7 +168,7 @@ final class LoadedEntity {
         context.removeEntityHolder(key);
         context.removeEntry(instance);
         try {
-            forgetLazyAttributes();
+            resetLazyAttributes();
             if (persister().load(id(), instance, LockMode.NONE, session) == null) {
                 return;
             }
@@ -183,7 +183,7 @@ final class LoadedEntity {
         }
     }
 
-    private void forgetLazyAttributes() {
+    private void resetLazyAttributes() {
         BytecodeEnhancementMetadata enhancement = persister().getBytecodeEnhancementMetadata();
         if (enhancement.isEnhancedForLazyLoading()) {
             var interceptor = enhancement.extractInterceptor(instance);

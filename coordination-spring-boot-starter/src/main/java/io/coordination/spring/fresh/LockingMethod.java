@@ -27,7 +27,7 @@ record LockingMethod(String name, boolean isProxied) {
             "net.javacrumbs.shedlock.",
             "io.micrometer.");
 
-    static LockingMethod onThisThread() {
+    static LockingMethod current() {
         return STACK.walk(LockingMethod::nearest);
     }
 
@@ -38,15 +38,15 @@ record LockingMethod(String name, boolean isProxied) {
             StackFrame frame = frames.next();
             Class<?> type = frame.getDeclaringClass();
             isInAdvice |= ProxyMethodInvocation.class.isAssignableFrom(type);
-            if (isInAdvice ? SpringProxy.class.isAssignableFrom(type) : isOfApplication(type)) {
+            if (isInAdvice ? SpringProxy.class.isAssignableFrom(type) : isApplicationClass(type)) {
                 String method = frame.getMethodName();
-                return new LockingMethod(declaring(type, method).getName() + "." + method, isInAdvice);
+                return new LockingMethod(declaringType(type, method).getName() + "." + method, isInAdvice);
             }
         }
         return new LockingMethod("A task", false);
     }
 
-    private static boolean isOfApplication(Class<?> type) {
+    private static boolean isApplicationClass(Class<?> type) {
         String name = type.getName();
         if (name.startsWith("io.coordination.")) {
             return type.getProtectionDomain() != Lease.class.getProtectionDomain()
@@ -55,7 +55,7 @@ record LockingMethod(String name, boolean isProxied) {
         return LIBRARIES.stream().noneMatch(name::startsWith);
     }
 
-    private static Class<?> declaring(Class<?> type, String method) {
+    private static Class<?> declaringType(Class<?> type, String method) {
         if (!Proxy.isProxyClass(type)) {
             return ClassUtils.getUserClass(type);
         }

@@ -33,11 +33,11 @@ final class PersistenceContexts implements LockedWorkListener {
         }
         // Iterate over a copy, because entity listeners may bind more resources
         for (Object resource : List.copyOf(resources.values())) {
-            EntityManager entities = resource instanceof EntityManagerHolder holder ? entityManager(holder) : null;
-            if (entities == null || !entities.isOpen()) {
+            EntityManager entityManager = resource instanceof EntityManagerHolder holder ? entityManager(holder) : null;
+            if (entityManager == null || !entityManager.isOpen()) {
                 continue;
             }
-            Object session = entities.getDelegate();
+            Object session = entityManager.getDelegate();
             if (hibernate != null && HibernateSessions.isSession(session)) {
                 refresh(hibernate, session, lease);
             } else {
@@ -50,8 +50,8 @@ final class PersistenceContexts implements LockedWorkListener {
     private void refresh(HibernateSessions sessions, Object session, Lease lease) {
         try {
             sessions.refresh(session, lease);
-        } catch (LinkageError otherVersion) {
-            warnings.report(StaleRead.NOT_READABLE, lease, "this version of Hibernate", otherVersion);
+        } catch (LinkageError incompatibleVersion) {
+            warnings.report(StaleRead.NOT_READABLE, lease, "this version of Hibernate", incompatibleVersion);
         }
     }
 

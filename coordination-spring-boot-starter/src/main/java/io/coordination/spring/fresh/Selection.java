@@ -53,18 +53,18 @@ final class Selection {
             return;
         }
         LoadedEntity entity = new LoadedEntity(session, instance, entry);
-        if (entity.needsReading() && reserve(1)) {
+        if (entity.needsReload() && reserve(1)) {
             entity.collections().removeIf(collection -> !reserve(Math.max(1, collection.size())));
             entities.add(entity);
         }
     }
 
-    private boolean reserve(int more) {
-        if (rows + more > limit) {
+    private boolean reserve(int additionalRows) {
+        if (rows + additionalRows > limit) {
             isComplete = false;
             return false;
         }
-        rows += more;
+        rows += additionalRows;
         return true;
     }
 

@@ -16,9 +16,9 @@ final class StaleReadWarnings {
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
     private static final int MAXIMUM_WARNINGS = 1_000;
 
-    private final Set<Topic> logged = ConcurrentHashMap.newKeySet();
+    private final Set<WarningKey> logged = ConcurrentHashMap.newKeySet();
 
-    private record Topic(StaleRead kind, LockingMethod method) {}
+    private record WarningKey(StaleRead kind, LockingMethod method) {}
 
     static boolean isInTransaction() {
         return TransactionSynchronizationManager.isSynchronizationActive()
@@ -36,22 +36,22 @@ final class StaleReadWarnings {
     }
 
     void report(StaleRead kind, Lease lease, Object detail, @Nullable Throwable cause) {
-        Topic topic = new Topic(kind, LockingMethod.onThisThread());
-        if (logged.contains(topic)) {
+        WarningKey key = new WarningKey(kind, LockingMethod.current());
+        if (logged.contains(key)) {
             return;
         }
         Runnable warning = () -> {
-            if (logged.size() < MAXIMUM_WARNINGS && logged.add(topic)) {
+            if (logged.size() < MAXIMUM_WARNINGS && logged.add(key)) {
                 log.warn(
                         "{} may read stale data under the lock {}. {} This is logged once for each method.",
-                        topic.method().name(),
+                        key.method().name(),
                         lease.resource().name(),
                         kind.describe(detail),
                         cause);
             }
         };
         if (isInTransaction()) {
-            TransactionSynchronizationManager.registerSynchronization(new Deferred(topic, lease, warning));
+            TransactionSynchronizationManager.registerSynchronization(new DeferredWarning(key, lease, warning));
         } else {
             warning.run();
         }
@@ -61,15 +61,15 @@ final class StaleReadWarnings {
      * Logs the warning when the caller's transaction completes, unless the locked work suspended it: a new transaction
      * has its own snapshot and entities.
      */
-    private static final class Deferred implements TransactionSynchronization {
+    private static final class DeferredWarning implements TransactionSynchronization {
 
-        private final Topic topic;
+        private final WarningKey key;
         private final Lease lease;
         private final Runnable warning;
         private boolean hasOwnTransaction;
 
-        Deferred(Topic topic, Lease lease, Runnable warning) {
-            this.topic = topic;
+        DeferredWarning(WarningKey key, Lease lease, Runnable warning) {
+            this.key = key;
             this.lease = lease;
             this.warning = warning;
         }
@@ -79,8 +79,8 @@ final class StaleReadWarnings {
             // The lease of an annotated method outlives the method, so it does not show which code is suspending the
             // transaction
             hasOwnTransaction = hasOwnTransaction
-                    || (topic.method().isProxied()
-                            ? topic.method().equals(LockingMethod.onThisThread())
+                    || (key.method().isProxied()
+                            ? key.method().equals(LockingMethod.current())
                             : isHeld(lease));
         }
 
@@ -94,12 +94,12 @@ final class StaleReadWarnings {
         /** Spring keeps synchronizations in a set, so acquiring locks in a loop registers only one. */
         @Override
         public boolean equals(@Nullable Object other) {
-            return other instanceof Deferred deferred && topic.equals(deferred.topic);
+            return other instanceof DeferredWarning deferred && key.equals(deferred.key);
         }
 
         @Override
         public int hashCode() {
-            return topic.hashCode();
+            return key.hashCode();
         }
     }
 }

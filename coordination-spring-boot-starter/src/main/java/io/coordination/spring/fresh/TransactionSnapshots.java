@@ -55,9 +55,9 @@ final class TransactionSnapshots implements LockedWorkListener {
                         lease,
                         isolation == Connection.TRANSACTION_SERIALIZABLE ? "SERIALIZABLE" : "REPEATABLE READ");
             }
-        } catch (SQLException failed) {
+        } catch (SQLException failure) {
             // The caller's next statement reports a broken connection or transaction
-            log.debug("Cannot determine the isolation level of the transaction around the lock {}", lease.resource(), failed);
+            log.debug("Cannot determine the isolation level of the transaction around the lock {}", lease.resource(), failure);
         }
     }
 

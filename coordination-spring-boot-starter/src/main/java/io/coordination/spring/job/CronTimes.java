@@ -30,7 +30,7 @@ public final class CronTimes {
         String text = String.join(" ", fields) + (namedZone == null ? "" : " in " + namedZone.getId());
         return new Schedule.Cron(
                 text,
-                runsEveryHour(fields) ? after -> elapsed(cron, zone, after) : after -> timeOfDay(cron, zone, after));
+                runsEveryHour(fields) ? after -> nextByElapsedTime(cron, zone, after) : after -> nextByTimeOfDay(cron, zone, after));
     }
 
     private static boolean runsEveryHour(String[] fields) {
@@ -44,20 +44,20 @@ public final class CronTimes {
     }
 
     /** Each search stays within one UTC offset, so a transition neither adds nor drops a fire time. */
-    private static @Nullable Instant elapsed(CronExpression cron, ZoneId zone, Instant after) {
+    private static @Nullable Instant nextByElapsedTime(CronExpression cron, ZoneId zone, Instant after) {
         Instant from = after.truncatedTo(ChronoUnit.SECONDS);
         while (true) {
             Instant first = from.plusSeconds(1);
             OffsetDateTime next = cron.next(from.atOffset(zone.getRules().getOffset(first)));
-            ZoneOffsetTransition change = zone.getRules().nextTransition(first);
-            if (next == null || change == null || next.toInstant().isBefore(change.getInstant())) {
+            ZoneOffsetTransition transition = zone.getRules().nextTransition(first);
+            if (next == null || transition == null || next.toInstant().isBefore(transition.getInstant())) {
                 return next == null ? null : next.toInstant();
             }
-            from = change.getInstant().minusSeconds(1);
+            from = transition.getInstant().minusSeconds(1);
         }
     }
 
-    private static @Nullable Instant timeOfDay(CronExpression cron, ZoneId zone, Instant after) {
+    private static @Nullable Instant nextByTimeOfDay(CronExpression cron, ZoneId zone, Instant after) {
         LocalDateTime local = LocalDateTime.ofInstant(after, zone);
         ZoneOffsetTransition repeated = zone.getRules().getTransition(local);
         if (repeated != null && !after.isBefore(repeated.getInstant())) {
@@ -67,9 +67,9 @@ public final class CronTimes {
         if (next == null) {
             return null;
         }
-        ZoneOffsetTransition change = zone.getRules().getTransition(next);
-        return change != null && change.isGap()
-                ? change.getInstant()
+        ZoneOffsetTransition transition = zone.getRules().getTransition(next);
+        return transition != null && transition.isGap()
+                ? transition.getInstant()
                 : next.atZone(zone).toInstant();
     }
 }

@@ -26,14 +26,14 @@ public final class FallbackJobStore implements JobStore {
     private static final Logger log = LoggerFactory.getLogger("io.coordination.job");
 
     /** Checks are infrequent, because each failed statement logs an error in the database. */
-    private static final long CHECK_EVERY = Duration.ofMinutes(1).toNanos();
+    private static final long CHECK_INTERVAL = Duration.ofMinutes(1).toNanos();
 
     private final JdbcJobStore database;
     private final BooleanSupplier isBeingCreated;
     private final TimeSource time;
     private final JobStore memory;
     private final AtomicReference<@Nullable String> warning = new AtomicReference<>();
-    private volatile long checkAt;
+    private volatile long nextCheckAt;
 
     /** While {@code isBeingCreated} is true, a missing table counts as an outage. */
     public FallbackJobStore(JdbcJobStore database, BooleanSupplier isBeingCreated, TimeSource time) {
@@ -45,10 +45,10 @@ public final class FallbackJobStore implements JobStore {
 
     @Override
     public Rows read(List<String> jobs) {
-        if (warning.get() != null && time.nanos() < checkAt) {
+        if (warning.get() != null && time.nanos() < nextCheckAt) {
             return memory.read(jobs);
         }
-        checkAt = time.nanos() + CHECK_EVERY;
+        nextCheckAt = time.nanos() + CHECK_INTERVAL;
         try {
             Rows rows = database.read(jobs);
             if (warning.get() != null) {
@@ -67,7 +67,7 @@ public final class FallbackJobStore implements JobStore {
         if (isBeingCreated.getAsBoolean()) {
             throw missing;
         }
-        checkAt = time.nanos() + CHECK_EVERY;
+        nextCheckAt = time.nanos() + CHECK_INTERVAL;
         String text = LocalJobStore.CONSEQUENCES + " " + missing.getMessage();
         if (warning.getAndSet(text) == null) {
             log.warn(text);

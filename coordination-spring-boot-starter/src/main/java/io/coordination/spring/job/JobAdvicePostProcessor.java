@@ -76,11 +76,11 @@ public final class JobAdvicePostProcessor implements BeanPostProcessor {
             }
         }
         if (!proxy.isFrozen()) {
-            proxy.addAdvisor(position, new DefaultPointcutAdvisor(POINTCUT, (MethodInterceptor) this::follow));
+            proxy.addAdvisor(position, new DefaultPointcutAdvisor(POINTCUT, (MethodInterceptor) this::propagateCall));
         }
     }
 
-    private @Nullable Object follow(MethodInvocation invocation) throws Throwable {
+    private @Nullable Object propagateCall(MethodInvocation invocation) throws Throwable {
         ScheduledMethod method = ScheduledMethod.of(invocation);
         Object result = calls.get().resume(method, invocation);
         return result != null && method.isReactive() ? JobPublishers.mark(result, method, calls.get()) : result;

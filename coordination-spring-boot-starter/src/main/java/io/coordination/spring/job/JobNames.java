@@ -19,21 +19,21 @@ final class JobNames {
      * Registers a method that is known at startup, so that all methods sharing a lock, including the first, are named
      * consistently.
      */
-    void announce(String lock, ScheduledMethod method) {
+    void register(String lock, ScheduledMethod method) {
         synchronized (this) {
             byLock.computeIfAbsent(lock, key -> new HashSet<>()).add(method);
         }
     }
 
     /** Returns the job name for one schedule. Each call must be paired with {@link #release}. */
-    String take(String lock, ScheduledMethod method) {
+    String acquire(String lock, ScheduledMethod method) {
         synchronized (this) {
-            announce(lock, method);
+            register(lock, method);
             schedules.merge(method, 1, Integer::sum);
-            String plain = byLock.getOrDefault(lock, Set.of()).size() == 1 ? lock : lock + " (" + method + ")";
-            String name = names.getOrDefault(method, plain);
+            String baseName = byLock.getOrDefault(lock, Set.of()).size() == 1 ? lock : lock + " (" + method + ")";
+            String name = names.getOrDefault(method, baseName);
             for (int number = 2; !names.containsKey(method) && names.containsValue(name); number++) {
-                name = plain + " #" + number;
+                name = baseName + " #" + number;
             }
             names.put(method, name);
             return name;

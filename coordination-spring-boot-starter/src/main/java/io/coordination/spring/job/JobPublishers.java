@@ -21,12 +21,12 @@ final class JobPublishers {
      * Puts the scheduler's call into the subscriber context. This operator also identifies Spring's task, which holds
      * only the publisher.
      */
-    private static final class Marked extends FluxOperator<Object, Object> {
+    private static final class MarkerOperator extends FluxOperator<Object, Object> {
 
         private final ScheduledMethod method;
         private final ScheduledCalls calls;
 
-        Marked(Flux<Object> source, ScheduledMethod method, ScheduledCalls calls) {
+        MarkerOperator(Flux<Object> source, ScheduledMethod method, ScheduledCalls calls) {
             super(source);
             this.method = method;
             this.calls = calls;
@@ -34,7 +34,7 @@ final class JobPublishers {
 
         @Override
         public void subscribe(CoreSubscriber<? super Object> subscriber) {
-            ScheduledCall call = calls.onThread(method);
+            ScheduledCall call = calls.currentCall(method);
             if (call == null) {
                 source.subscribe(subscriber);
                 return;
@@ -48,20 +48,20 @@ final class JobPublishers {
 
     /** Returns a publisher of the same kind, with the same values. */
     static Object mark(Object publisher, ScheduledMethod method, ScheduledCalls calls) {
-        ReactiveAdapter kind = ReactiveAdapterRegistry.getSharedInstance().getAdapter(publisher.getClass());
-        if (kind == null) {
+        ReactiveAdapter adapter = ReactiveAdapterRegistry.getSharedInstance().getAdapter(publisher.getClass());
+        if (adapter == null) {
             // Advice may return a plain value for a suspending function
             return publisher;
         }
-        Flux<Object> marked = new Marked(Flux.from(kind.toPublisher(publisher)), method, calls);
-        return publisher instanceof Mono ? marked.singleOrEmpty() : kind.fromPublisher(marked);
+        Flux<Object> marked = new MarkerOperator(Flux.from(adapter.toPublisher(publisher)), method, calls);
+        return publisher instanceof Mono ? marked.singleOrEmpty() : adapter.fromPublisher(marked);
     }
 
     static @Nullable ScheduledMethod methodOf(Object publisher) {
         return Scannable.from(publisher)
                 .parents()
-                .filter(Marked.class::isInstance)
-                .map(marked -> ((Marked) marked).method)
+                .filter(MarkerOperator.class::isInstance)
+                .map(marked -> ((MarkerOperator) marked).method)
                 .findFirst()
                 .orElse(null);
     }

@@ -34,7 +34,7 @@ public final class JobTaskScheduler implements TaskScheduler {
     public static SchedulingConfigurer configurer(JobTasks jobs) {
         return registrar -> {
             if (jobs.areExpected()) {
-                jobs.announce(registrar);
+                jobs.registerNames(registrar);
                 registrar.setTaskScheduler(
                         new JobTaskScheduler(Objects.requireNonNull(registrar.getScheduler()), jobs));
             }

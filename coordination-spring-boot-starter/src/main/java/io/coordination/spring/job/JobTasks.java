@@ -37,7 +37,7 @@ public final class JobTasks {
      * A scheduler whose clock differs from the system clock by more than this is assumed to have been set to another
      * date deliberately.
      */
-    private static final Duration LARGEST_SKEW = Duration.ofHours(1);
+    private static final Duration MAX_CLOCK_SKEW = Duration.ofHours(1);
 
     private final Supplier<List<JobFinder>> finders;
     private final JobRegistry registry;
@@ -45,7 +45,7 @@ public final class JobTasks {
     private final StringValueResolver placeholders;
     private final JobNames names = new JobNames();
 
-    private record Found(ScheduledMethod method, JobFinder.Job job) {}
+    private record JobMethod(ScheduledMethod method, JobFinder.Job job) {}
 
     /** Creates an instance. The finders are not resolved until Spring starts scheduling. */
     public JobTasks(
@@ -64,20 +64,20 @@ public final class JobTasks {
     }
 
     /** Registers the names of the tasks that are known at startup, before any of them is added. */
-    void announce(ScheduledTaskRegistrar registrar) {
+    void registerNames(ScheduledTaskRegistrar registrar) {
         Stream.of(registrar.getCronTaskList(), registrar.getFixedRateTaskList(), registrar.getFixedDelayTaskList())
                 .flatMap(List::stream)
                 .flatMap(task -> Stream.ofNullable(find(task.getRunnable())))
-                .forEach(found -> names.announce(found.job.lock(), found.method));
+                .forEach(jobMethod -> names.register(jobMethod.job.lock(), jobMethod.method));
     }
 
-    private @Nullable Found find(Runnable task) {
+    private @Nullable JobMethod find(Runnable task) {
         ScheduledMethod method = SpringTasks.methodOf(task);
         return method == null
                 ? null
                 : finders.get().stream()
                         .flatMap(finder -> Stream.ofNullable(finder.find(method)))
-                        .map(job -> new Found(method, job))
+                        .map(job -> new JobMethod(method, job))
                         .findFirst()
                         .orElse(null);
     }
@@ -85,24 +85,24 @@ public final class JobTasks {
     /** Returns null if the task is not a job. */
     @Nullable
     ScheduledFuture<?> addCron(Runnable task, Trigger trigger, TaskScheduler scheduler) {
-        Found found = find(task);
-        if (found == null || !(trigger instanceof CronTrigger cron)) {
+        JobMethod jobMethod = find(task);
+        if (jobMethod == null || !(trigger instanceof CronTrigger cron)) {
             return null;
         }
         Clock clock = clockOf(task, scheduler);
         Duration shift = Duration.between(Instant.now(), clock.instant());
-        if (shift.abs().compareTo(LARGEST_SKEW) > 0) {
+        if (shift.abs().compareTo(MAX_CLOCK_SKEW) > 0) {
             registry.shiftClock(shift);
         }
-        Schedule schedule = CronTimes.of(cron.getExpression(), zoneOf(cron, found.method), clock.getZone());
-        return add(found, task, schedule, Duration.ZERO, scheduler);
+        Schedule schedule = CronTimes.of(cron.getExpression(), zoneOf(cron, jobMethod.method), clock.getZone());
+        return add(jobMethod, task, schedule, Duration.ZERO, scheduler);
     }
 
     /** Returns null if the task is not a job. */
     @Nullable
     ScheduledFuture<?> addInterval(Runnable task, Schedule schedule, Duration initialDelay, TaskScheduler scheduler) {
-        Found found = find(task);
-        return found == null ? null : add(found, task, schedule, initialDelay, scheduler);
+        JobMethod jobMethod = find(task);
+        return jobMethod == null ? null : add(jobMethod, task, schedule, initialDelay, scheduler);
     }
 
     /**
@@ -111,7 +111,7 @@ public final class JobTasks {
      */
     private static Clock clockOf(Runnable task, TaskScheduler scheduler) {
         AtomicReference<Clock> clock = new AtomicReference<>(scheduler.getClock());
-        Object unused = scheduler.schedule(new Dispatched(task, () -> {}), context -> {
+        Object unused = scheduler.schedule(new DispatchedTask(task, () -> {}), context -> {
             clock.set(context.getClock());
             return null;
         });
@@ -134,31 +134,31 @@ public final class JobTasks {
     }
 
     private ScheduledFuture<?> add(
-            Found found, Runnable task, Schedule schedule, Duration initialDelay, TaskScheduler scheduler) {
-        String lock = found.job.lock();
-        String name = names.take(lock, found.method);
+            JobMethod jobMethod, Runnable task, Schedule schedule, Duration initialDelay, TaskScheduler scheduler) {
+        String lock = jobMethod.job.lock();
+        String name = names.acquire(lock, jobMethod.method);
         // Jobs that share a lock wait for each other
-        JobSettings settings = found.job.settings().withWaitsForLock(!name.equals(lock) && !found.job.hasMinimumHold());
+        JobSettings settings = jobMethod.job.settings().withWaitsForLock(!name.equals(lock) && !jobMethod.job.hasMinimumHold());
         JobRegistry.Registration registration = registry.add(name, settings, schedule, initialDelay, firing -> {
             Runnable run = () -> {
                 if (!firing.endIfTaken()) {
-                    calls.run(new ScheduledCall(found.method, lock, firing, registry), task);
+                    calls.run(new ScheduledCall(jobMethod.method, lock, firing, registry), task);
                 }
             };
             // A time in the past runs the task immediately, whatever the scheduler's clock
-            Object unused = scheduler.schedule(new Dispatched(task, run), Instant.EPOCH);
+            Object unused = scheduler.schedule(new DispatchedTask(task, run), Instant.EPOCH);
         });
-        log.debug("Registered {} as the job {} with the schedule {}", found.method, name, schedule.text());
+        log.debug("Registered {} as the job {} with the schedule {}", jobMethod.method, name, schedule.text());
         JobFuture future = new JobFuture(() -> registry.status(name).map(JobStatus::nextRun));
-        Object unused = future.whenComplete((never, cancelled) -> {
+        Object unused = future.whenComplete((result, cancelled) -> {
             registration.cancel();
-            names.release(lock, found.method);
+            names.release(lock, jobMethod.method);
         });
         return future;
     }
 
     /** A task that runs on the scheduler named by the original task's annotation. */
-    private record Dispatched(Runnable task, Runnable action) implements SchedulingAwareRunnable {
+    private record DispatchedTask(Runnable task, Runnable action) implements SchedulingAwareRunnable {
 
         @Override
         public void run() {

@@ -29,7 +29,7 @@ public final class ScheduledCall {
     private static final String ATTRIBUTE = ScheduledCall.class.getName();
 
     private static final int MAXIMUM_CAUSES = 20;
-    private static final Set<LeaseLoss.Reason> LOST_BY_SILENCE =
+    private static final Set<LeaseLoss.Reason> LEASE_EXPIRY_REASONS =
             Set.of(LeaseLoss.Reason.EXPIRED, LeaseLoss.Reason.TAKEN);
 
     final ScheduledMethod method;
@@ -41,9 +41,9 @@ public final class ScheduledCall {
     private final CompletableFuture<@Nullable Void> stored = new CompletableFuture<>();
 
     /** Counts the scheduler's own call and the unfinished attempts. */
-    private int open = 1;
+    private int referenceCount = 1;
 
-    private boolean isInside;
+    private boolean isExecuting;
     private boolean hasBegun;
     private boolean isWorkDone;
     private @Nullable JobTick tick;
@@ -80,13 +80,13 @@ public final class ScheduledCall {
 
     boolean enter() {
         synchronized (this) {
-            if (isInside) {
+            if (isExecuting) {
                 return false;
             }
-            isInside = true;
+            isExecuting = true;
             refusal = null;
             isWorkDone = false;
-            open++;
+            referenceCount++;
             return true;
         }
     }
@@ -103,10 +103,10 @@ public final class ScheduledCall {
     /** A subscription may be canceled before or during the claim. In that case, the firing ends after the claim. */
     private @Nullable JobTick claim(Hold hold) {
         synchronized (this) {
-            if (hasBegun || open == 0) {
+            if (hasBegun || referenceCount == 0) {
                 return tick;
             }
-            open++;
+            referenceCount++;
         }
         try {
             JobTick claimed = firing.begin(hold);
@@ -157,7 +157,7 @@ public final class ScheduledCall {
             registry.setCurrentTick(null);
         }
         synchronized (this) {
-            isInside = false;
+            isExecuting = false;
         }
     }
 
@@ -181,7 +181,7 @@ public final class ScheduledCall {
         boolean hasLostLease = Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
                 .limit(MAXIMUM_CAUSES)
                 .anyMatch(cause -> cause instanceof LeaseLostException lost
-                        && LOST_BY_SILENCE.contains(lost.loss().reason()));
+                        && LEASE_EXPIRY_REASONS.contains(lost.loss().reason()));
         return failure != null && hasLostLease && !isWorkDone ? new Ending.Aborted(failure) : new Ending.Ran(failure);
     }
 
@@ -197,7 +197,7 @@ public final class ScheduledCall {
     /** Keeps the firing open until a matching {@link #release}. */
     void retain() {
         synchronized (this) {
-            open++;
+            referenceCount++;
         }
     }
 
@@ -205,7 +205,7 @@ public final class ScheduledCall {
     boolean release() {
         Ending last;
         synchronized (this) {
-            if (--open > 0) {
+            if (--referenceCount > 0) {
                 return false;
             }
             last = ending;

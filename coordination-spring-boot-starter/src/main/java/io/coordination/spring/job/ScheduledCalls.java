@@ -24,20 +24,20 @@ public final class ScheduledCalls {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.job");
 
-    private final ThreadLocal<ScheduledCall> onThread = new ThreadLocal<>();
+    private final ThreadLocal<ScheduledCall> currentCall = new ThreadLocal<>();
 
     /**
      * Calls of {@code @Async} methods that have not yet reached the executor's thread. A direct call may be mistaken
      * for a pending call, which then runs as the direct call instead.
      */
-    private final Map<ScheduledCall, CompletableFuture<Boolean>> underway = new ConcurrentHashMap<>();
+    private final Map<ScheduledCall, CompletableFuture<Boolean>> pendingAsyncCalls = new ConcurrentHashMap<>();
 
     /** Runs Spring's task on the scheduler thread. */
     void run(ScheduledCall call, Runnable task) {
         if (call.method.isAsync()) {
             expect(call);
         } else {
-            onThread.set(call);
+            currentCall.set(call);
         }
         try {
             task.run();
@@ -51,7 +51,7 @@ public final class ScheduledCalls {
     }
 
     private void end(ScheduledCall call) {
-        onThread.remove();
+        currentCall.remove();
         if (call.release()) {
             awaitStore(call);
         }
@@ -60,7 +60,7 @@ public final class ScheduledCalls {
     private void expect(ScheduledCall call) {
         CompletableFuture<Boolean> arrival = new CompletableFuture<>();
         call.retain();
-        underway.put(call, arrival);
+        pendingAsyncCalls.put(call, arrival);
         Object unused = arrival.completeOnTimeout(false, ASYNC_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .thenRun(() -> withdraw(call));
     }
@@ -72,7 +72,7 @@ public final class ScheduledCalls {
     }
 
     private boolean stopExpecting(ScheduledCall call) {
-        CompletableFuture<Boolean> arrival = underway.remove(call);
+        CompletableFuture<Boolean> arrival = pendingAsyncCalls.remove(call);
         if (arrival != null) {
             arrival.complete(true);
         }
@@ -85,8 +85,8 @@ public final class ScheduledCalls {
             call.stored().get(STORE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException interrupted) {
             isInterrupted = true;
-        } catch (ExecutionException | TimeoutException slow) {
-            log.debug("The outcome of {} will be stored in the background", call.method, slow);
+        } catch (ExecutionException | TimeoutException failure) {
+            log.debug("The outcome of {} will be stored in the background", call.method, failure);
         }
         if (isInterrupted) {
             Thread.currentThread().interrupt();
@@ -96,11 +96,11 @@ public final class ScheduledCalls {
     /** Resumes the scheduler's call of an {@code @Async} method on the executor's thread. */
     @Nullable
     Object resume(ScheduledMethod method, MethodInvocation invocation) throws Throwable {
-        ScheduledCall call = method.equals(methodOnThread()) ? null : arrive(method);
+        ScheduledCall call = method.equals(currentMethod()) ? null : takePendingCall(method);
         if (call == null) {
             return invocation.proceed();
         }
-        onThread.set(call);
+        currentCall.set(call);
         try {
             return invocation.proceed();
         } catch (Throwable failure) {
@@ -111,13 +111,13 @@ public final class ScheduledCalls {
         }
     }
 
-    private @Nullable ScheduledMethod methodOnThread() {
-        ScheduledCall call = onThread.get();
+    private @Nullable ScheduledMethod currentMethod() {
+        ScheduledCall call = currentCall.get();
         return call == null ? null : call.method;
     }
 
-    private @Nullable ScheduledCall arrive(ScheduledMethod method) {
-        for (ScheduledCall call : List.copyOf(underway.keySet())) {
+    private @Nullable ScheduledCall takePendingCall(ScheduledMethod method) {
+        for (ScheduledCall call : List.copyOf(pendingAsyncCalls.keySet())) {
             if (call.method.equals(method) && stopExpecting(call)) {
                 return call;
             }
@@ -127,19 +127,19 @@ public final class ScheduledCalls {
 
     /** Returns the scheduler's call of this method on the calling thread, or null if there is none. */
     @Nullable
-    ScheduledCall onThread(ScheduledMethod method) {
-        return method.equals(methodOnThread()) ? onThread.get() : null;
+    ScheduledCall currentCall(ScheduledMethod method) {
+        return method.equals(currentMethod()) ? currentCall.get() : null;
     }
 
     /** Begins an attempt of the scheduler's call of this method. Returns null for a direct call. */
     public @Nullable ScheduledCall enter(MethodInvocation invocation) {
-        ScheduledCall call = onThread.get();
+        ScheduledCall call = currentCall.get();
         return call != null && call.enter(invocation) ? call : null;
     }
 
     /** Same as {@link #enter(MethodInvocation)}, for advice that knows only the lock name. */
     public @Nullable ScheduledCall enter(String lock) {
-        ScheduledCall call = onThread.get();
+        ScheduledCall call = currentCall.get();
         return call != null && call.lock.equals(lock) && call.enter() ? call : null;
     }
 }

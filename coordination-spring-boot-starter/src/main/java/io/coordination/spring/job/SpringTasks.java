@@ -50,14 +50,14 @@ public final class SpringTasks {
      */
     private static @Nullable ScheduledMethod coroutineOf(Runnable task) {
         if (!(field(task, "contextSupplier") instanceof Supplier<?> lambda
-                && lambda.get() instanceof ScheduledTaskObservationContext described
-                && KotlinDetector.isKotlinType(described.getMethod().getDeclaringClass()))) {
+                && lambda.get() instanceof ScheduledTaskObservationContext observationContext
+                && KotlinDetector.isKotlinType(observationContext.getMethod().getDeclaringClass()))) {
             return null;
         }
         return Arrays.stream(lambda.getClass().getDeclaredFields())
                 .flatMap(captured -> Stream.ofNullable(field(lambda, captured.getName())))
-                .filter(described.getMethod().getDeclaringClass()::isInstance)
-                .map(bean -> ScheduledMethod.of(bean, described.getMethod()))
+                .filter(observationContext.getMethod().getDeclaringClass()::isInstance)
+                .map(bean -> ScheduledMethod.of(bean, observationContext.getMethod()))
                 .findFirst()
                 .orElse(null);
     }

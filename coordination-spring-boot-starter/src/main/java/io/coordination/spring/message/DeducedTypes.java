@@ -28,13 +28,13 @@ final class DeducedTypes extends NopAnnotationIntrospector {
     public @Nullable Object findTypeResolverBuilder(MapperConfig<?> config, Annotated annotated) {
         JsonTypeInfo.Value typeInfo = config.getAnnotationIntrospector().findPolymorphicTypeInfo(config, annotated);
         return typeInfo != null && typeInfo.getIdType() == JsonTypeInfo.Id.DEDUCTION
-                ? new AmongSubtypes(typeInfo)
+                ? new DeclaredSubtypesResolverBuilder(typeInfo)
                 : null;
     }
 
-    private static final class AmongSubtypes extends StdTypeResolverBuilder {
+    private static final class DeclaredSubtypesResolverBuilder extends StdTypeResolverBuilder {
 
-        AmongSubtypes(JsonTypeInfo.Value typeInfo) {
+        DeclaredSubtypesResolverBuilder(JsonTypeInfo.Value typeInfo) {
             super(typeInfo);
         }
 

@@ -60,12 +60,12 @@ final class Jackson2Mapper implements Mapper {
     }
 
     static Mapper internal() {
-        return new Jackson2Mapper(withRules(new ObjectMapper()).registerModule(Jackson2Modules.reportedTimes()));
+        return new Jackson2Mapper(withRules(new ObjectMapper()).registerModule(Jackson2Modules.javaTimeTypes()));
     }
 
     /** @param original the mapper whose modules and settings are copied; it is not modified */
     static Mapper of(ObjectMapper original) {
-        return new Jackson2Mapper(withRules(new Copy(original)
+        return new Jackson2Mapper(withRules(new CopiedObjectMapper(original)
                 .registerModules(Jackson2Modules.builtIntoJackson3())
                 .registerModules(Jackson2Modules.months(), Jackson2Modules.locales())));
     }
@@ -97,7 +97,7 @@ final class Jackson2Mapper implements Mapper {
 
     @Override
     public Mapper forJournal() {
-        return new Jackson2Mapper(new Copy(mapper)
+        return new Jackson2Mapper(new CopiedObjectMapper(mapper)
                 .enable(JsonWriteFeature.ESCAPE_NON_ASCII.mappedFeature())
                 .disable(SerializationFeature.INDENT_OUTPUT, SerializationFeature.WRAP_ROOT_VALUE)
                 .disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS, DeserializationFeature.UNWRAP_ROOT_VALUE)
@@ -108,15 +108,15 @@ final class Jackson2Mapper implements Mapper {
     @Override
     public Mapper forFingerprints(Map<Class<?>, Function<Object, String>> texts) {
         SimpleModule module = new SimpleModule("coordination-fingerprints");
-        texts.forEach((type, text) -> module.addSerializer(type, new TextWriter(text))
-                .addKeySerializer(type, new TextWriter(text) {
+        texts.forEach((type, text) -> module.addSerializer(type, new StringValueSerializer(text))
+                .addKeySerializer(type, new StringValueSerializer(text) {
                     @Override
                     public void serialize(Object key, JsonGenerator json, SerializerProvider context)
                             throws IOException {
                         json.writeFieldName(text.apply(key));
                     }
                 }));
-        return new Jackson2Mapper(new Copy(mapper).registerModule(module).setPropertyNamingStrategy(new LowerCase()));
+        return new Jackson2Mapper(new CopiedObjectMapper(mapper).registerModule(module).setPropertyNamingStrategy(new LowerCaseStrategy()));
     }
 
     @Override
@@ -183,9 +183,9 @@ final class Jackson2Mapper implements Mapper {
 
     @Override
     public boolean omitsProperties() {
-        Include written =
+        Include inclusion =
                 mapper.getSerializationConfig().getDefaultPropertyInclusion().getValueInclusion();
-        return written != Include.ALWAYS && written != Include.USE_DEFAULTS;
+        return inclusion != Include.ALWAYS && inclusion != Include.USE_DEFAULTS;
     }
 
     @Override
@@ -237,20 +237,20 @@ final class Jackson2Mapper implements Mapper {
     }
 
     /** Needed because {@code ObjectMapper.copy()} fails for application subclasses that do not override it. */
-    private static final class Copy extends ObjectMapper {
+    private static final class CopiedObjectMapper extends ObjectMapper {
 
         private static final long serialVersionUID = 1L;
 
-        Copy(ObjectMapper original) {
+        CopiedObjectMapper(ObjectMapper original) {
             super(original);
         }
     }
 
-    private static class TextWriter extends JsonSerializer<Object> {
+    private static class StringValueSerializer extends JsonSerializer<Object> {
 
         private final Function<Object, String> text;
 
-        TextWriter(Function<Object, String> text) {
+        StringValueSerializer(Function<Object, String> text) {
             this.text = text;
         }
 
@@ -267,7 +267,7 @@ final class Jackson2Mapper implements Mapper {
     }
 
     /** Jackson's own strategy depends on the default locale. */
-    private static final class LowerCase extends NamingBase {
+    private static final class LowerCaseStrategy extends NamingBase {
 
         private static final long serialVersionUID = 1L;
 

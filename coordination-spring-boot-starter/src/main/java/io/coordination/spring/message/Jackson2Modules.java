@@ -44,7 +44,7 @@ final class Jackson2Modules {
                 .addSerializer(Month.class, ToStringSerializer.instance)
                 .addDeserializer(
                         Month.class,
-                        parsing(text -> text.matches("\\d+") ? Month.of(Integer.parseInt(text)) : Month.valueOf(text)));
+                        stringDeserializer(text -> text.matches("\\d+") ? Month.of(Integer.parseInt(text)) : Month.valueOf(text)));
     }
 
     /**
@@ -59,19 +59,19 @@ final class Jackson2Modules {
                         return Locale.ROOT.equals(locale) ? "" : ((Locale) locale).toLanguageTag();
                     }
                 })
-                .addDeserializer(Locale.class, parsing(text -> Locale.forLanguageTag(text.replace('_', '-'))));
+                .addDeserializer(Locale.class, stringDeserializer(text -> Locale.forLanguageTag(text.replace('_', '-'))));
     }
 
     /** The starter's own records use these two types, and the application may not have the {@code java.time} module. */
-    static Module reportedTimes() {
+    static Module javaTimeTypes() {
         return new SimpleModule("coordination-times")
                 .addSerializer(Instant.class, ToStringSerializer.instance)
                 .addSerializer(Duration.class, ToStringSerializer.instance)
-                .addDeserializer(Instant.class, parsing(Instant::parse))
-                .addDeserializer(Duration.class, parsing(Duration::parse));
+                .addDeserializer(Instant.class, stringDeserializer(Instant::parse))
+                .addDeserializer(Duration.class, stringDeserializer(Duration::parse));
     }
 
-    private static <T> JsonDeserializer<T> parsing(Function<String, T> parse) {
+    private static <T> JsonDeserializer<T> stringDeserializer(Function<String, T> parse) {
         return new JsonDeserializer<>() {
             @Override
             public T deserialize(JsonParser json, DeserializationContext context) throws IOException {

@@ -63,13 +63,13 @@ final class Jackson2Subtypes extends NopAnnotationIntrospector {
         boolean isCustom =
                 annotated.hasAnnotation(JsonTypeResolver.class) || annotated.hasAnnotation(JsonTypeIdResolver.class);
         return typeInfo != null && typeInfo.getIdType() == JsonTypeInfo.Id.DEDUCTION && !isCustom
-                ? new AmongSubtypes(typeInfo)
+                ? new DeclaredSubtypesResolverBuilder(typeInfo)
                 : null;
     }
 
-    private static final class AmongSubtypes extends StdTypeResolverBuilder {
+    private static final class DeclaredSubtypesResolverBuilder extends StdTypeResolverBuilder {
 
-        AmongSubtypes(JsonTypeInfo.Value typeInfo) {
+        DeclaredSubtypesResolverBuilder(JsonTypeInfo.Value typeInfo) {
             super(typeInfo);
         }
 

@@ -91,14 +91,14 @@ final class Jackson3Mapper implements Mapper {
     @Override
     public Mapper forFingerprints(Map<Class<?>, Function<Object, String>> texts) {
         SimpleModule module = new SimpleModule("coordination-fingerprints");
-        texts.forEach((type, text) -> module.addSerializer(type, new TextWriter(text))
-                .addKeySerializer(type, new TextWriter(text) {
+        texts.forEach((type, text) -> module.addSerializer(type, new StringValueSerializer(text))
+                .addKeySerializer(type, new StringValueSerializer(text) {
                     @Override
                     public void serialize(Object key, JsonGenerator json, SerializationContext context) {
                         json.writeName(text.apply(key));
                     }
                 }));
-        return new Jackson3Mapper(mapper.rebuild().addModule(module).propertyNamingStrategy(new LowerCase()));
+        return new Jackson3Mapper(mapper.rebuild().addModule(module).propertyNamingStrategy(new LowerCaseStrategy()));
     }
 
     @Override
@@ -148,9 +148,9 @@ final class Jackson3Mapper implements Mapper {
 
     @Override
     public boolean omitsProperties() {
-        Include written =
+        Include inclusion =
                 mapper.serializationConfig().getDefaultPropertyInclusion().getValueInclusion();
-        return written != Include.ALWAYS && written != Include.USE_DEFAULTS;
+        return inclusion != Include.ALWAYS && inclusion != Include.USE_DEFAULTS;
     }
 
     @Override
@@ -203,11 +203,11 @@ final class Jackson3Mapper implements Mapper {
         }
     }
 
-    private static class TextWriter extends ValueSerializer<Object> {
+    private static class StringValueSerializer extends ValueSerializer<Object> {
 
         private final Function<Object, String> text;
 
-        TextWriter(Function<Object, String> text) {
+        StringValueSerializer(Function<Object, String> text) {
             this.text = text;
         }
 
@@ -224,7 +224,7 @@ final class Jackson3Mapper implements Mapper {
     }
 
     /** Jackson's own strategy depends on the default locale. */
-    private static final class LowerCase extends NamingBase {
+    private static final class LowerCaseStrategy extends NamingBase {
 
         private static final long serialVersionUID = 1L;
 

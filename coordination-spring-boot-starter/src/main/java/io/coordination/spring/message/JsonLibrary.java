@@ -24,14 +24,14 @@ public enum JsonLibrary {
      * configures by default.
      */
     public static JsonLibrary of(@Nullable ClassLoader classLoader) {
-        boolean has2 = ClassUtils.isPresent("com.fasterxml.jackson.databind.ObjectMapper", classLoader);
-        if (has2 && SpringBootVersion.getVersion().startsWith("3.")) {
+        boolean hasJackson2 = ClassUtils.isPresent("com.fasterxml.jackson.databind.ObjectMapper", classLoader);
+        if (hasJackson2 && SpringBootVersion.getVersion().startsWith("3.")) {
             return JACKSON_2;
         }
         if (ClassUtils.isPresent("tools.jackson.databind.json.JsonMapper", classLoader)) {
             return JACKSON_3;
         }
-        return has2 ? JACKSON_2 : NONE;
+        return hasJackson2 ? JACKSON_2 : NONE;
     }
 
     /**
@@ -53,7 +53,7 @@ public enum JsonLibrary {
                 switch (this) {
                     case JACKSON_3 -> Jackson3Mapper.internal();
                     case JACKSON_2 -> Jackson2Mapper.internal();
-                    case NONE -> throw missing();
+                    case NONE -> throw missingJacksonException();
                 });
     }
 
@@ -61,11 +61,11 @@ public enum JsonLibrary {
         return switch (this) {
             case JACKSON_3 -> Jackson3Mapper.of(beans);
             case JACKSON_2 -> Jackson2Mapper.of(beans);
-            case NONE -> throw missing();
+            case NONE -> throw missingJacksonException();
         };
     }
 
-    private static IllegalStateException missing() {
+    private static IllegalStateException missingJacksonException() {
         return new IllegalStateException("The application must have Jackson. " + HOW_TO_ADD);
     }
 }

@@ -20,7 +20,7 @@ final class JsonPayloads implements PayloadCodec {
 
     @Override
     public byte[] write(Object value) throws CharacterCodingException {
-        return PlainPayloadCodec.takes(value.getClass()) ? plain.write(value) : mapper.write(value);
+        return PlainPayloadCodec.supports(value.getClass()) ? plain.write(value) : mapper.write(value);
     }
 
     @Override
@@ -30,7 +30,7 @@ final class JsonPayloads implements PayloadCodec {
 
     @Override
     public Object read(byte[] array, int offset, int length, Type type) throws CharacterCodingException {
-        if (PlainPayloadCodec.takes(type)) {
+        if (PlainPayloadCodec.supports(type)) {
             return plain.read(Arrays.copyOfRange(array, offset, offset + length), type);
         }
         Object value = mapper.read(array, offset, length, type);
@@ -42,6 +42,6 @@ final class JsonPayloads implements PayloadCodec {
 
     @Override
     public @Nullable Predicate<Body> otherKind(Type declared, Type other) {
-        return OtherKind.of(mapper, declared, other);
+        return OtherTypeDetector.of(mapper, declared, other);
     }
 }

@@ -30,12 +30,12 @@ final class JsonValueCodec implements ValueCodec {
     private final Mapper mapper;
 
     /** Produces the same output in every process, regardless of set iteration order and Jackson version. */
-    private final Mapper fingerprints;
+    private final Mapper fingerprintMapper;
 
     @SuppressWarnings("JavaUtilDate")
-    JsonValueCodec(Mapper ofApplication) {
-        this.mapper = ofApplication.forJournal();
-        this.fingerprints = mapper.forFingerprints(Map.of(
+    JsonValueCodec(Mapper applicationMapper) {
+        this.mapper = applicationMapper.forJournal();
+        this.fingerprintMapper = mapper.forFingerprints(Map.of(
                 Set.class,
                 set -> sortedElements((Set<?>) set),
                 Enum.class,
@@ -106,17 +106,17 @@ final class JsonValueCodec implements ValueCodec {
     public List<@Nullable Object> read(String text, List<Type> types) {
         List<@Nullable Object> values = mapper.readElements(text, index -> {
             if (index == types.size()) {
-                throw wrongNumber(types);
+                throw wrongValueCount(types);
             }
             return types.get(index);
         });
         if (values.size() < types.size()) {
-            throw wrongNumber(types);
+            throw wrongValueCount(types);
         }
         return values;
     }
 
-    private static IllegalArgumentException wrongNumber(List<Type> types) {
+    private static IllegalArgumentException wrongValueCount(List<Type> types) {
         return new IllegalArgumentException("There must be one value for each of the types " + types + ".");
     }
 
@@ -139,7 +139,7 @@ final class JsonValueCodec implements ValueCodec {
     }
 
     private String canonicalText(List<? extends @Nullable Object> values) {
-        return canonical(mapper.readPlain(fingerprints.write(values)));
+        return canonical(mapper.readPlain(fingerprintMapper.write(values)));
     }
 
     private static String canonical(@Nullable Object json) {

@@ -27,7 +27,7 @@ public final class PlainPayloadCodec implements PayloadCodec {
             encoded.get(bytes);
             return bytes;
         }
-        throw refused("A payload of " + value.getClass().getName() + " cannot be written");
+        throw unsupported("A payload of " + value.getClass().getName() + " cannot be written");
     }
 
     /**
@@ -46,14 +46,14 @@ public final class PlainPayloadCodec implements PayloadCodec {
                     .decode(ByteBuffer.wrap(bytes))
                     .toString();
         }
-        throw refused("A payload cannot be read as " + type.getTypeName());
+        throw unsupported("A payload cannot be read as " + type.getTypeName());
     }
 
-    static boolean takes(Type type) {
+    static boolean supports(Type type) {
         return type == String.class || type == byte[].class;
     }
 
-    private static IllegalArgumentException refused(String what) {
-        return new IllegalArgumentException(what + ": without a JSON mapper, only String and byte[] are supported. " + JsonLibrary.HOW_TO_ADD + " Or define a bean of type PayloadCodec.");
+    private static IllegalArgumentException unsupported(String problem) {
+        return new IllegalArgumentException(problem + ": without a JSON mapper, only String and byte[] are supported. " + JsonLibrary.HOW_TO_ADD + " Or define a bean of type PayloadCodec.");
     }
 }

@@ -36,15 +36,15 @@ record AnnotatedMethod(
             };
         }
         if (job == null) {
-            return onLeader(call);
+            return restrictToLeader(call);
         }
         // Only the leader may claim a tick
         return job.locked().result().isPublisher()
                 ? new ReactiveJob(job, call)
-                : job.reporting(onLeader(job.claiming(call)));
+                : job.reporting(restrictToLeader(job.claiming(call)));
     }
 
-    private MethodCall onLeader(MethodCall call) {
+    private MethodCall restrictToLeader(MethodCall call) {
         return leader == null ? call : leader.around(call);
     }
 }

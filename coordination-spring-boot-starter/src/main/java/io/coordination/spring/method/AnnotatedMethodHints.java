@@ -32,7 +32,7 @@ final class AnnotatedMethodHints implements BeanRegistrationAotProcessor {
     @Override
     public @Nullable BeanRegistrationAotContribution processAheadOfTime(RegisteredBean bean) {
         Class<?> type = ClassUtils.getUserClass(bean.getBeanClass());
-        Set<Method> methods = AnnotatedMethods.in(type);
+        Set<Method> methods = AnnotatedMethods.findIn(type);
         if (methods.isEmpty()) {
             return null;
         }
@@ -50,8 +50,8 @@ final class AnnotatedMethodHints implements BeanRegistrationAotProcessor {
     /** Also registers the interface methods, because callers of an interface-based proxy invoke those. */
     private static void registerCall(Method method, Class<?> type, ReflectionHints hints) {
         hints.registerMethod(method, ExecutableMode.INVOKE);
-        for (Class<?> each : ClassUtils.getAllInterfacesForClass(type)) {
-            Arrays.stream(each.getMethods())
+        for (Class<?> interfaceType : ClassUtils.getAllInterfacesForClass(type)) {
+            Arrays.stream(interfaceType.getMethods())
                     .filter(declared ->
                             AopUtils.getMostSpecificMethod(declared, type).equals(method))
                     .forEach(declared -> hints.registerMethod(declared, ExecutableMode.INVOKE));
@@ -74,7 +74,7 @@ final class AnnotatedMethodHints implements BeanRegistrationAotProcessor {
         AtomicOperation operation = AnnotatedElementUtils.findMergedAnnotation(method, AtomicOperation.class);
         if (operation != null) {
             new RollbackMethod.Finder(operation.rollback(), method, type)
-                    .named()
+                    .candidates()
                     .forEach(rollback -> registerCall(rollback, type, hints));
             if (operation.durable()) {
                 new BindingReflectionHintsRegistrar().registerReflectionHints(hints, method.getGenericParameterTypes());
@@ -94,7 +94,7 @@ final class AnnotatedMethodHints implements BeanRegistrationAotProcessor {
             return;
         }
         hints.registerType(CallRoot.class, MemberCategory.INVOKE_PUBLIC_METHODS);
-        for (PropertyPath.Read read : expression.reads()) {
+        for (PropertyPath.ReflectiveRead read : expression.reads()) {
             hints.registerType(read.owner());
             if (read.member() instanceof Method called) {
                 hints.registerMethod(called, ExecutableMode.INVOKE);

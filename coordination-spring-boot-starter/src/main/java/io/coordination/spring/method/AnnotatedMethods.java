@@ -86,28 +86,28 @@ final class AnnotatedMethods implements JobFinder {
         Object target = invocation.getThis();
         Class<?> type = target == null ? invocation.getMethod().getDeclaringClass() : target.getClass();
         MethodClassKey key = new MethodClassKey(invocation.getMethod(), type);
-        MethodCall known = calls.get(key);
-        if (known == null) {
-            known = read(invocation);
-            calls.put(key, known);
+        MethodCall cached = calls.get(key);
+        if (cached == null) {
+            cached = read(invocation);
+            calls.put(key, cached);
         }
-        return known;
+        return cached;
     }
 
     private MethodCall read(MethodInvocation invocation) {
         Object target = invocation.getThis();
         Class<?> type = target == null ? Proxy.class : AopUtils.getTargetClass(target);
         Class<?> targetClass =
-                ProxyMethod.isForInterfaces(type) ? invocation.getMethod().getDeclaringClass() : type;
+                ProxyMethod.isGeneratedImplementation(type) ? invocation.getMethod().getDeclaringClass() : type;
         Method specific = AopUtils.getMostSpecificMethod(invocation.getMethod(), targetClass);
         // The target class of a repository does not implement the interface that carries the annotation
         Method method = isIntercepted(specific) ? specific : invocation.getMethod();
         List<String> problems = new ArrayList<>();
         AnnotatedMethod read = read(method, targetClass, problems);
         if (!problems.isEmpty()) {
-            String place = MethodNames.inWords(method, targetClass);
+            String location = MethodNames.describe(method, targetClass);
             throw new InvalidAnnotationException(
-                    problems.stream().map(what -> place + ": " + what).toList());
+                    problems.stream().map(problem -> location + ": " + problem).toList());
         }
         return Signatures.isCoroutine(method) ? CoroutineCall.of(method, read) : read.call(transaction);
     }
@@ -130,40 +130,40 @@ final class AnnotatedMethods implements JobFinder {
 
     /** Parses the method's annotations and adds any errors to {@code problems}. */
     AnnotatedMethod read(Method method, Class<?> targetClass, List<String> problems) {
-        int before = problems.size();
+        int initialProblemCount = problems.size();
         List<WithLock> withLocks = Objects.requireNonNullElse(
-                unlessContradictory(() -> DeclaredLock.annotationsOf(method), problems), List.of());
+                findOrReportConflict(() -> DeclaredLock.annotationsOf(method), problems), List.of());
         AtomicOperation atomic = annotation(method, AtomicOperation.class, problems);
         LeaderOnly leaderOnly = annotation(method, LeaderOnly.class, problems);
         if (withLocks.isEmpty() && atomic == null && leaderOnly == null) {
-            if (problems.size() == before) {
+            if (problems.size() == initialProblemCount) {
                 problems.add("the method is not annotated.");
             }
             return new AnnotatedMethod(null, null, null, null, null);
         }
-        String objection = ReturnType.objectionTo(method);
-        if (objection != null) {
-            problems.add(objection + ".");
+        String violation = ReturnType.findProblem(method);
+        if (violation != null) {
+            problems.add(violation + ".");
         }
-        var ofLock = new AnnotationAttributes(beans, method, targetClass, new ArrayList<>());
-        LockedMethod lock = withLocks.isEmpty() ? null : LockedMethod.read(withLocks, ofLock, configured, locks);
-        JobMethod job = lock == null ? null : JobMethod.read(lock, withLocks, ofLock, scheduled);
+        var lockAttributes = new AnnotationAttributes(beans, method, targetClass, new ArrayList<>());
+        LockedMethod lock = withLocks.isEmpty() ? null : LockedMethod.read(withLocks, lockAttributes, configured, locks);
+        JobMethod job = lock == null ? null : JobMethod.read(lock, withLocks, lockAttributes, scheduled);
         if (job != null) {
             hasReadJob = true;
         }
-        var ofOperation = new AnnotationAttributes(beans, method, targetClass, new ArrayList<>());
+        var operationAttributes = new AnnotationAttributes(beans, method, targetClass, new ArrayList<>());
         OperationMethod operation =
-                atomic == null ? null : OperationMethod.read(atomic, ofOperation, lock, durable, executor);
-        var ofLeader = new AnnotationAttributes(beans, method, targetClass, new ArrayList<>());
-        LeaderMethod leader = leaderOnly == null ? null : LeaderMethod.read(leaderOnly, ofLeader, coordinator);
+                atomic == null ? null : OperationMethod.read(atomic, operationAttributes, lock, durable, executor);
+        var leaderAttributes = new AnnotationAttributes(beans, method, targetClass, new ArrayList<>());
+        LeaderMethod leader = leaderOnly == null ? null : LeaderMethod.read(leaderOnly, leaderAttributes, coordinator);
 
-        boolean several =
+        boolean hasMultipleAnnotations =
                 Stream.of(lock, atomic, leaderOnly).filter(Objects::nonNull).count() > 1;
-        ofLock.problems().forEach(what -> problems.add(several ? "@WithLock: " + what : what));
-        ofOperation.problems().forEach(what -> problems.add(several ? "@AtomicOperation: " + what : what));
-        ofLeader.problems().forEach(what -> problems.add(several ? "@LeaderOnly: " + what : what));
+        lockAttributes.problems().forEach(problem -> problems.add(hasMultipleAnnotations ? "@WithLock: " + problem : problem));
+        operationAttributes.problems().forEach(problem -> problems.add(hasMultipleAnnotations ? "@AtomicOperation: " + problem : problem));
+        leaderAttributes.problems().forEach(problem -> problems.add(hasMultipleAnnotations ? "@LeaderOnly: " + problem : problem));
         OperationGraph.Declaration declared = operation == null ? null : operation.declared();
-        return problems.size() == before
+        return problems.size() == initialProblemCount
                 ? new AnnotatedMethod(lock, operation, leader, job, declared)
                 : new AnnotatedMethod(null, null, null, null, declared);
     }
@@ -173,28 +173,28 @@ final class AnnotatedMethods implements JobFinder {
      * attributes.
      */
     static <A extends Annotation> @Nullable A annotation(Method method, Class<A> type, List<String> problems) {
-        return unlessContradictory(() -> AnnotatedElementUtils.findMergedAnnotation(method, type), problems);
+        return findOrReportConflict(() -> AnnotatedElementUtils.findMergedAnnotation(method, type), problems);
     }
 
-    private static <T> @Nullable T unlessContradictory(Supplier<@Nullable T> search, List<String> problems) {
+    private static <T> @Nullable T findOrReportConflict(Supplier<@Nullable T> search, List<String> problems) {
         try {
             return search.get();
-        } catch (AnnotationConfigurationException contradiction) {
-            problems.add("the annotation contradicts itself: " + contradiction.getMessage());
+        } catch (AnnotationConfigurationException conflict) {
+            problems.add("the annotation contradicts itself: " + conflict.getMessage());
             return null;
         }
     }
 
     /** Finds the annotated methods of a type, including those annotated only on an interface. */
-    static Set<Method> in(Class<?> type) {
-        if (ProxyMethod.isForInterfaces(type)) {
+    static Set<Method> findIn(Class<?> type) {
+        if (ProxyMethod.isGeneratedImplementation(type)) {
             return Arrays.stream(type.getInterfaces())
-                    .flatMap(each -> in(each).stream())
+                    .flatMap(interfaceType -> findIn(interfaceType).stream())
                     .collect(Collectors.toSet());
         }
         return isCandidate(type)
                 ? MethodIntrospector.selectMethods(
-                        type, (ReflectionUtils.MethodFilter) method -> has(ANNOTATIONS, method))
+                        type, (ReflectionUtils.MethodFilter) method -> hasAnyAnnotation(ANNOTATIONS, method))
                 : Set.of();
     }
 
@@ -204,10 +204,10 @@ final class AnnotatedMethods implements JobFinder {
     }
 
     static boolean isIntercepted(Method method) {
-        return has(INTERCEPTED, method);
+        return hasAnyAnnotation(INTERCEPTED, method);
     }
 
-    private static boolean has(List<Class<? extends Annotation>> annotations, Method method) {
+    private static boolean hasAnyAnnotation(List<Class<? extends Annotation>> annotations, Method method) {
         // Unlike AnnotatedElementUtils, this also finds repeated annotations
         return annotations.stream().anyMatch(MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY)::isPresent);
     }

@@ -50,7 +50,7 @@ final class AnnotatedOperationSettings {
             String attribute, String text, BiFunction<OperationOptions, @Nullable Duration, OperationOptions> change) {
         String resolved = attributes.text(attribute, text);
         if (resolved.equals(NO_LIMIT)) {
-            then(options -> change.apply(options, null));
+            append(options -> change.apply(options, null));
         } else {
             duration(attribute, resolved, change);
         }
@@ -58,23 +58,23 @@ final class AnnotatedOperationSettings {
 
     private void duration(
             String attribute, String text, BiFunction<OperationOptions, Duration, OperationOptions> change) {
-        OperationOptions any = OperationOptions.defaults();
-        add(attributes.duration(attribute, text, value -> Objects.requireNonNull(change.apply(any, value))), change);
+        OperationOptions defaults = OperationOptions.defaults();
+        add(attributes.duration(attribute, text, value -> Objects.requireNonNull(change.apply(defaults, value))), change);
     }
 
     private void number(String attribute, int number, BiFunction<OperationOptions, Integer, OperationOptions> change) {
-        OperationOptions any = OperationOptions.defaults();
-        add(attributes.number(attribute, number, value -> Objects.requireNonNull(change.apply(any, value))), change);
+        OperationOptions defaults = OperationOptions.defaults();
+        add(attributes.number(attribute, number, value -> Objects.requireNonNull(change.apply(defaults, value))), change);
     }
 
     private <T> void add(@Nullable T value, BiFunction<OperationOptions, T, OperationOptions> change) {
         if (value != null) {
-            then(options -> change.apply(options, value));
+            append(options -> change.apply(options, value));
         }
     }
 
-    private void then(UnaryOperator<OperationOptions> change) {
-        UnaryOperator<OperationOptions> before = changes;
-        changes = options -> change.apply(before.apply(options));
+    private void append(UnaryOperator<OperationOptions> change) {
+        UnaryOperator<OperationOptions> previous = changes;
+        changes = options -> change.apply(previous.apply(options));
     }
 }

@@ -19,29 +19,29 @@ import org.springframework.core.DefaultParameterNameDiscoverer;
  */
 record AnnotationAttributes(ConfigurableBeanFactory beans, Method method, Class<?> targetClass, List<String> problems) {
 
-    private static final int NOT_GIVEN = -1;
+    private static final int NOT_SET = -1;
 
     /** Returns a constant string attribute with its placeholders resolved, or an empty string if it is not set. */
     String text(String attribute, String text) {
-        int before = problems.size();
+        int initialProblemCount = problems.size();
         String resolved = text.isEmpty() ? "" : resolve(attribute, text);
-        return problems.size() > before ? "" : resolved;
+        return problems.size() > initialProblemCount ? "" : resolved;
     }
 
     /** Like {@link #text}, but returns the value even if it is invalid. */
     String resolve(String attribute, String text) {
         if (text.contains("#{")) {
-            refuseExpression(attribute, text);
+            rejectExpression(attribute, text);
         }
-        return fillIn(attribute, text);
+        return resolvePlaceholders(attribute, text);
     }
 
     /** Resolves {@code ${...}} placeholders. */
-    String fillIn(String attribute, String text) {
+    String resolvePlaceholders(String attribute, String text) {
         String resolved;
         try {
             resolved = beans.resolveEmbeddedValue(text);
-        } catch (IllegalArgumentException unknown) {
+        } catch (IllegalArgumentException unresolvable) {
             resolved = text;
         }
         // Checked even if the application allows unresolvable placeholders, because such a lock name is always a
@@ -58,18 +58,18 @@ record AnnotationAttributes(ConfigurableBeanFactory beans, Method method, Class<
      */
     void checkName(String name) {
         @Nullable String @Nullable [] parameters = parameterNames();
-        boolean refers = !name.contains("#{")
+        boolean refersToArgument = !name.contains("#{")
                 && IntStream.range(0, Signatures.parameterCount(method))
                         .mapToObj(i -> "[pa]" + i + (parameters == null ? "" : "|" + parameters[i]))
                         .anyMatch(argument -> Pattern.compile("(?<![\\p{L}\\p{N}])#(" + argument + ")\\b")
                                 .matcher(name)
                                 .find());
-        if (refers) {
-            refuseExpression("name", name);
+        if (refersToArgument) {
+            rejectExpression("name", name);
         }
     }
 
-    private void refuseExpression(String attribute, String text) {
+    private void rejectExpression(String attribute, String text) {
         problems.add(attribute + " = \"" + text + "\" contains an expression, but must be the same for all calls." + " Use a key for values that differ between calls, such as @WithLock(name = \"order\", key =" + " \"#id\"), and ${...} for properties.");
     }
 
@@ -82,12 +82,12 @@ record AnnotationAttributes(ConfigurableBeanFactory beans, Method method, Class<
     Duration duration(String attribute, String text, Consumer<Duration> check) {
         String resolved = text(attribute, text);
         Duration value = resolved.isBlank() ? null : create(attribute + " = ", () -> Quantities.duration(resolved));
-        return value == null ? null : valid(attribute, value, check);
+        return value == null ? null : validate(attribute, value, check);
     }
 
     @Nullable
     Integer number(String attribute, int value, Consumer<Integer> check) {
-        return value == NOT_GIVEN ? null : valid(attribute, value, check);
+        return value == NOT_SET ? null : validate(attribute, value, check);
     }
 
     /** @param values an array that contains the value, or an empty array */
@@ -101,7 +101,7 @@ record AnnotationAttributes(ConfigurableBeanFactory beans, Method method, Class<
     }
 
     /** Returns the value, or null if {@code check} rejects it. */
-    <T> @Nullable T valid(String attribute, T value, Consumer<T> check) {
+    <T> @Nullable T validate(String attribute, T value, Consumer<T> check) {
         return create(attribute + ": ", () -> {
             check.accept(value);
             return value;

@@ -30,7 +30,7 @@ final class AnnotationValidator implements SmartInitializingSingleton {
     private final AnnotatedMethods reader;
     private final ConfiguredLocks configured;
     private final ListenerMethods listeners;
-    private final DefaultNames derived;
+    private final DefaultNames defaultNames;
     private final PermitsByName permits = new PermitsByName();
     private final OperationGraph operations = new OperationGraph();
     private final List<String> annotatedBeans = new ArrayList<>();
@@ -46,7 +46,7 @@ final class AnnotationValidator implements SmartInitializingSingleton {
         this.reader = reader;
         this.configured = configured;
         this.listeners = listeners;
-        this.derived = new DefaultNames(beans);
+        this.defaultNames = new DefaultNames(beans);
     }
 
     @Override
@@ -79,13 +79,13 @@ final class AnnotationValidator implements SmartInitializingSingleton {
 
     /** Operations look up their executor on the first call, which is too late to report an ambiguous executor. */
     private void checkExecutors() {
-        if (operations.firstPlace() == null) {
+        if (operations.firstLocation() == null) {
             return;
         }
         String[] executors = beans.getBeanNamesForType(AtomicOperationExecutor.class, true, false);
         if (executors.length > 1
                 && beans.getBeanProvider(AtomicOperationExecutor.class).getIfUnique() == null) {
-            problems.add(operations.firstPlace() + ": cannot determine the executor for this and all other annotated operations, because" + " there are several beans: " + String.join(", ", executors) + ". Mark one of them as @Primary.");
+            problems.add(operations.firstLocation() + ": cannot determine the executor for this and all other annotated operations, because" + " there are several beans: " + String.join(", ", executors) + ". Mark one of them as @Primary.");
         }
     }
 
@@ -98,11 +98,11 @@ final class AnnotationValidator implements SmartInitializingSingleton {
         Class<?> type;
         try {
             type = AutoProxyUtils.determineTargetClass(beans, beanName);
-        } catch (RuntimeException | LinkageError unknown) {
+        } catch (RuntimeException | LinkageError ex) {
             log.debug(
                     "Cannot determine the class of bean {}; its methods will be checked when they are" + " called",
                     beanName,
-                    unknown);
+                    ex);
             return null;
         }
         if (type == null || type.getName().startsWith("org.springframework.")) {
@@ -112,51 +112,51 @@ final class AnnotationValidator implements SmartInitializingSingleton {
     }
 
     private void check(String beanName, Class<?> type) {
-        Set<Method> methods = AnnotatedMethods.in(type);
+        Set<Method> methods = AnnotatedMethods.findIn(type);
         if (methods.isEmpty() || Mocks.isMock(ProxyMethod.innermost(beans.getSingleton(beanName)))) {
             return;
         }
         annotatedBeans.add(beanName);
         for (Method method : methods) {
-            String place = "bean \"" + beanName + "\", " + MethodNames.inWords(method, type);
-            List<String> found = new ArrayList<>();
+            String location = "bean \"" + beanName + "\", " + MethodNames.describe(method, type);
+            List<String> methodProblems = new ArrayList<>();
             if (AnnotatedMethods.isIntercepted(method)) {
-                String objection = new InterceptionRules(beans).objectionTo(method, type, beanName);
-                if (objection != null) {
-                    found.add(objection);
+                String violation = new InterceptionRules(beans).findProblem(method, type, beanName);
+                if (violation != null) {
+                    methodProblems.add(violation);
                 }
-                AnnotatedMethod read = reader.read(method, type, found);
+                AnnotatedMethod read = reader.read(method, type, methodProblems);
                 for (DeclaredLock lock : read.declaredLocks()) {
                     names.add(lock.name());
-                    permits.check(lock.name(), lock.options().permits(), place, found);
-                    warnOfMissingKey(lock, method, place);
+                    permits.check(lock.name(), lock.options().permits(), location, methodProblems);
+                    warnIfKeyMissing(lock, method, location);
                 }
-                derived.check(read, method, beanName, place, found);
+                defaultNames.check(read, method, beanName, location, methodProblems);
                 DurableMethod durable =
                         read.operation() == null ? null : read.operation().durable();
                 if (durable != null) {
-                    durable.belongsTo(beanName, found);
+                    durable.bindToBean(beanName, methodProblems);
                 }
                 if (read.declared() != null) {
-                    operations.add(place, read.declared());
+                    operations.add(location, read.declared());
                 }
             }
             if (AnnotatedElementUtils.hasAnnotation(method, CausalListener.class)) {
-                listeners.read(beanName, type, method, place, found);
+                listeners.read(beanName, type, method, location, methodProblems);
             }
-            found.forEach(what -> problems.add(place + ": " + what));
+            methodProblems.forEach(problem -> problems.add(location + ": " + problem));
         }
     }
 
     /** Without a key, a method that is called once per tenant would run only for the first tenant. */
-    private static void warnOfMissingKey(DeclaredLock lock, Method method, String place) {
+    private static void warnIfKeyMissing(DeclaredLock lock, Method method, String location) {
         if (lock.key() == null
                 && Signatures.parameterCount(method) > 0
                 && lock.whenBusy() == WhenBusy.SKIP
                 && !lock.options().minimumHold().isZero()) {
             log.warn(
                     "{}: calls with any arguments share the lock \"{}\", so each call during its" + " minimum hold is skipped. To lock each argument separately, add a key to the" + " annotation, such as key = \"#p0\".",
-                    place,
+                    location,
                     lock.name());
         }
     }

@@ -19,12 +19,12 @@ record BlockingCall(LockedMethod method, RunningTransaction transaction) impleme
 
     @Override
     public @Nullable Object run(MethodInvocation invocation) throws Throwable {
-        LockSet wanted = method.locksOf(invocation);
+        LockSet requested = method.locksOf(invocation);
         Lease lease;
         try {
-            lease = LockSets.acquire(method.locks().get(), wanted);
+            lease = LockSets.acquire(method.locks().get(), requested);
         } catch (InterruptedException interrupted) {
-            throw CallInterruptedException.of("the lock " + wanted, method.method(), interrupted);
+            throw CallInterruptedException.of("the lock " + requested, method.method(), interrupted);
         } catch (LockNotAcquiredException refused) {
             if (method.skips(refused, invocation)) {
                 return method.result().skipped();
@@ -37,7 +37,7 @@ record BlockingCall(LockedMethod method, RunningTransaction transaction) impleme
 
     @SuppressWarnings("try") // closes the frame before the lease
     private @Nullable Object untilReturned(MethodInvocation invocation, Lease lease) throws Throwable {
-        if (transaction.keeps(lease)) {
+        if (transaction.adopt(lease)) {
             return invocation.proceed();
         }
         try (LeaseFrame frame = lease.enter()) {
@@ -56,7 +56,7 @@ record BlockingCall(LockedMethod method, RunningTransaction transaction) impleme
     private @Nullable Object untilCompleted(MethodInvocation invocation, Lease lease) throws Throwable {
         CompletionStage<?> stage;
         try {
-            transaction.keepsToo(lease);
+            transaction.adoptSecondHandle(lease);
             stage = stageOf(invocation, lease);
         } catch (Throwable failure) {
             lease.closeAndWait();

@@ -35,7 +35,7 @@ record CallContext(EvaluationContext shared, Map<String, Integer> positions, Met
      * is thread-safe.
      */
     static Function<MethodInvocation, EvaluationContext> forCallsOf(
-            Method method, @Nullable String @Nullable [] names, BeanFactory beans, TypeConverter texts) {
+            Method method, @Nullable String @Nullable [] names, BeanFactory beans, TypeConverter typeConverter) {
         Map<String, Integer> positions = new HashMap<>();
         for (int i = 0; i < Signatures.parameterCount(method); i++) {
             positions.put("p" + i, i);
@@ -46,7 +46,7 @@ record CallContext(EvaluationContext shared, Map<String, Integer> positions, Met
         }
         StandardEvaluationContext shared = new StandardEvaluationContext();
         shared.setBeanResolver(new BeanFactoryResolver(beans));
-        shared.setTypeConverter(texts);
+        shared.setTypeConverter(typeConverter);
         return call -> new CallContext(
                 shared, positions, call, new TypedValue(new CallRoot(method, call.getThis(), call.getArguments())));
     }

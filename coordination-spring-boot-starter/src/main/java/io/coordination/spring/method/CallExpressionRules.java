@@ -32,42 +32,42 @@ import org.springframework.expression.spel.standard.SpelExpression;
  */
 final class CallExpressionRules {
 
-    private static final Set<String> ROOT = Set.of("method", "methodName", "target", "args");
+    private static final Set<String> ROOT_PROPERTIES = Set.of("method", "methodName", "target", "args");
 
     /** The properties and methods that the expression reads, as far as the declared types reveal them. */
-    final List<PropertyPath.Read> reads = new ArrayList<>();
+    final List<PropertyPath.ReflectiveRead> reads = new ArrayList<>();
 
-    private final ExpressionText written;
+    private final ExpressionText source;
     private final boolean namesAreMissing;
-    private final Map<String, ResolvableType> named = new LinkedHashMap<>();
-    private final Map<String, ResolvableType> numbered = new LinkedHashMap<>();
-    private final List<String> found = new ArrayList<>();
+    private final Map<String, ResolvableType> namedParameters = new LinkedHashMap<>();
+    private final Map<String, ResolvableType> indexedParameters = new LinkedHashMap<>();
+    private final List<String> violations = new ArrayList<>();
     private final List<String> missingSteps = new ArrayList<>();
-    private boolean refersToSomething;
+    private boolean hasReference;
 
-    CallExpressionRules(ExpressionText written, Class<?> targetClass, @Nullable String @Nullable [] names) {
-        Method method = written.method();
-        this.written = written;
+    CallExpressionRules(ExpressionText source, Class<?> targetClass, @Nullable String @Nullable [] names) {
+        Method method = source.method();
+        this.source = source;
         this.namesAreMissing = names == null && Signatures.parameterCount(method) > 0;
         for (int i = 0; i < Signatures.parameterCount(method); i++) {
             ResolvableType type = ResolvableType.forMethodParameter(method, i, targetClass);
             if (names != null && names[i] != null) {
-                named.put("#" + names[i], type);
+                namedParameters.put("#" + names[i], type);
             }
-            numbered.put("#p" + i, type);
-            numbered.put("#a" + i, type);
+            indexedParameters.put("#p" + i, type);
+            indexedParameters.put("#a" + i, type);
         }
     }
 
     void check(SpelExpression expression, List<String> problems) {
         SpelNode root = expression.getAST();
         visit(root, true);
-        if (found.isEmpty() && !refersToSomething && !(root instanceof Literal)) {
-            found.add("evaluates to the same value for every call: it is SpEL, not text");
+        if (violations.isEmpty() && !hasReference && !(root instanceof Literal)) {
+            violations.add("evaluates to the same value for every call: it is SpEL, not text");
         }
-        missingSteps.forEach(what -> problems.add(written + " " + what + "."));
-        for (String what : found) {
-            problems.add(written + " " + what + ". Refer to an argument as #name, and put a constant in single quotes: \"'" + written.text().replace("'", "") + "'\".");
+        missingSteps.forEach(problem -> problems.add(source + " " + problem + "."));
+        for (String problem : violations) {
+            problems.add(source + " " + problem + ". Refer to an argument as #name, and put a constant in single quotes: \"'" + source.text().replace("'", "") + "'\".");
         }
     }
 
@@ -82,25 +82,25 @@ final class CallExpressionRules {
             return;
         }
         if (node instanceof Assign || node instanceof OpInc || node instanceof OpDec) {
-            found.add("modifies a value, but must be read-only. To compare, write ==");
+            violations.add("modifies a value, but must be read-only. To compare, write ==");
         } else if (node instanceof VariableReference) {
             variable(node.toStringAST());
         } else if (node instanceof FunctionReference) {
-            found.add("calls an unknown function: " + node.toStringAST());
+            violations.add("calls an unknown function: " + node.toStringAST());
         } else if (node instanceof BeanReference
                 || node instanceof TypeReference
                 || node instanceof ConstructorReference
                 || node instanceof MethodReference) {
-            refersToSomething = true;
+            hasReference = true;
         } else if (node instanceof PropertyOrFieldReference property && onRoot) {
             rootProperty(property.getName());
         }
         if (node instanceof TypeReference || node instanceof ConstructorReference) {
             return;
         }
-        boolean inside = onRoot && !(node instanceof Projection) && !(node instanceof Selection);
+        boolean childrenOnRoot = onRoot && !(node instanceof Projection) && !(node instanceof Selection);
         for (int i = 0; i < node.getChildCount(); i++) {
-            visit(node.getChild(i), inside);
+            visit(node.getChild(i), childrenOnRoot);
         }
     }
 
@@ -131,36 +131,36 @@ final class CallExpressionRules {
         if (!(node instanceof VariableReference)) {
             return ResolvableType.NONE;
         }
-        ResolvableType type = named.get(node.toStringAST());
-        return type != null ? type : numbered.getOrDefault(node.toStringAST(), ResolvableType.NONE);
+        ResolvableType type = namedParameters.get(node.toStringAST());
+        return type != null ? type : indexedParameters.getOrDefault(node.toStringAST(), ResolvableType.NONE);
     }
 
     private void variable(String variable) {
-        refersToSomething = true;
-        if (named.containsKey(variable)
-                || numbered.containsKey(variable)
+        hasReference = true;
+        if (namedParameters.containsKey(variable)
+                || indexedParameters.containsKey(variable)
                 || variable.equals("#root")
                 || variable.equals("#this")) {
             return;
         }
         if (namesAreMissing) {
-            found.add("uses " + variable + ", but the class was compiled without parameter names: compile with -parameters, or use " + numbered.keySet());
+            violations.add("uses " + variable + ", but the class was compiled without parameter names: compile with -parameters, or use " + indexedParameters.keySet());
         } else {
-            found.add("uses the unknown variable " + variable + "; known variables: " + known());
+            violations.add("uses the unknown variable " + variable + "; known variables: " + knownVariables());
         }
     }
 
     private void rootProperty(String property) {
-        refersToSomething = true;
-        if (!ROOT.contains(property)) {
-            String hint = named.containsKey("#" + property) ? "; #" + property + " is an argument" : "";
-            found.add("uses the unknown name " + property + hint + "; it is SpEL, not text");
+        hasReference = true;
+        if (!ROOT_PROPERTIES.contains(property)) {
+            String hint = namedParameters.containsKey("#" + property) ? "; #" + property + " is an argument" : "";
+            violations.add("uses the unknown name " + property + hint + "; it is SpEL, not text");
         }
     }
 
-    private String known() {
-        List<String> all = new ArrayList<>(named.keySet());
-        all.addAll(numbered.keySet().stream().filter(n -> n.startsWith("#p")).toList());
-        return all.isEmpty() ? "none, as the method has no parameters" : String.join(", ", all);
+    private String knownVariables() {
+        List<String> variables = new ArrayList<>(namedParameters.keySet());
+        variables.addAll(indexedParameters.keySet().stream().filter(n -> n.startsWith("#p")).toList());
+        return variables.isEmpty() ? "none, as the method has no parameters" : String.join(", ", variables);
     }
 }

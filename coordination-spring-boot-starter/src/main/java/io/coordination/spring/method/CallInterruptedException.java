@@ -12,25 +12,25 @@ public final class CallInterruptedException extends CoordinationException {
 
     private static final long serialVersionUID = 1L;
 
-    private CallInterruptedException(String what, Method method, InterruptedException cause) {
+    private CallInterruptedException(String awaited, Method method, InterruptedException cause) {
         super(
-                "The thread was interrupted while it waited for " + what + ", so " + method.getDeclaringClass().getSimpleName() + "." + method.getName() + " was not run. Declare InterruptedException on the method to receive that exception" + " instead.",
+                "The thread was interrupted while it waited for " + awaited + ", so " + method.getDeclaringClass().getSimpleName() + "." + method.getName() + " was not run. Declare InterruptedException on the method to receive that exception" + " instead.",
                 cause);
     }
 
     /**
      * Returns the exception to throw to the caller. Must be called on the caller's thread.
      *
-     * @param what a description of what the caller was waiting for
+     * @param awaited a description of what the caller was waiting for
      * @throws InterruptedException if the method declares it
      */
-    static CallInterruptedException of(String what, Method method, InterruptedException interrupted)
+    static CallInterruptedException of(String awaited, Method method, InterruptedException interrupted)
             throws InterruptedException {
         if (Arrays.stream(method.getExceptionTypes())
                 .anyMatch(type -> type.isAssignableFrom(InterruptedException.class))) {
             throw interrupted;
         }
         Thread.currentThread().interrupt();
-        return new CallInterruptedException(what, method, interrupted);
+        return new CallInterruptedException(awaited, method, interrupted);
     }
 }

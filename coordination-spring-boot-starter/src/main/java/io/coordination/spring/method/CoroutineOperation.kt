@@ -50,7 +50,7 @@ internal class CoroutineOperation(
             throw cancelled
         } finally {
             if (hasBegun) {
-                withContext(NonCancellable) { turn.succeededOrUndone().await() }
+                withContext(NonCancellable) { turn.whenSucceededOrRolledBack().await() }
             }
         }
         return turn.result.await() ?: method.result().skipped()

@@ -50,11 +50,11 @@ record DeclaredLock(
      * @throws AnnotationConfigurationException if an annotation is inconsistent
      */
     static List<WithLock> annotationsOf(Method method) {
-        List<MergedAnnotation<WithLock>> all = MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY).stream(
+        List<MergedAnnotation<WithLock>> candidates = MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY).stream(
                         WithLock.class)
                 .toList();
-        List<WithLock> nearest = all.stream()
-                .filter(each -> each.getAggregateIndex() == all.get(0).getAggregateIndex())
+        List<WithLock> nearest = candidates.stream()
+                .filter(each -> each.getAggregateIndex() == candidates.get(0).getAggregateIndex())
                 .map(MergedAnnotation::synthesize)
                 .distinct()
                 .toList();
@@ -88,18 +88,18 @@ record DeclaredLock(
     }
 
     private static LockSettings settings(WithLock annotation, AnnotationAttributes attributes) {
-        LockOptions any = LockOptions.defaults();
+        LockOptions defaults = LockOptions.defaults();
         return new LockSettings(
-                attributes.duration("lease", annotation.lease(), any::withLease),
-                attributes.duration("waitAtMost", annotation.waitAtMost(), any::withWaitAtMost),
-                attributes.duration("retryInterval", annotation.retryInterval(), any::withRetryInterval),
-                attributes.number("maxRetries", annotation.maxRetries(), any::withMaxRetries),
-                attributes.duration("maximumHold", annotation.maximumHold(), any::withMaximumHold),
+                attributes.duration("lease", annotation.lease(), defaults::withLease),
+                attributes.duration("waitAtMost", annotation.waitAtMost(), defaults::withWaitAtMost),
+                attributes.duration("retryInterval", annotation.retryInterval(), defaults::withRetryInterval),
+                attributes.number("maxRetries", annotation.maxRetries(), defaults::withMaxRetries),
+                attributes.duration("maximumHold", annotation.maximumHold(), defaults::withMaximumHold),
                 attributes.single("onLost", annotation.onLost()),
                 attributes.single("renew", annotation.renew()),
-                attributes.duration("minimumHold", annotation.minimumHold(), any::withMinimumHold),
+                attributes.duration("minimumHold", annotation.minimumHold(), defaults::withMinimumHold),
                 attributes.single("whenBusy", annotation.whenBusy()),
                 attributes.single("onStoreFailure", annotation.onStoreFailure()),
-                attributes.valid("permits", annotation.permits(), any::withPermits));
+                attributes.validate("permits", annotation.permits(), defaults::withPermits));
     }
 }

@@ -27,16 +27,16 @@ final class DefaultNames {
      *     created yet
      * @param waits whether the method waits and runs later if its lock is busy
      */
-    private record User(String beanName, @Nullable Object target, String place, boolean waits) {
+    private record Usage(String beanName, @Nullable Object target, String location, boolean waits) {
 
-        boolean isSameAs(User other) {
+        boolean isSameAs(Usage other) {
             return beanName.equals(other.beanName) || target != null && target == other.target;
         }
     }
 
     private final ConfigurableListableBeanFactory beans;
-    private final Map<String, User> locks = new HashMap<>();
-    private final Map<String, User> operations = new HashMap<>();
+    private final Map<String, Usage> locks = new HashMap<>();
+    private final Map<String, Usage> operations = new HashMap<>();
 
     DefaultNames(ConfigurableListableBeanFactory beans) {
         this.beans = beans;
@@ -46,38 +46,38 @@ final class DefaultNames {
      * Adds a problem if one bean would prevent the other from running, and logs a warning if it would only make the
      * other wait.
      */
-    void check(AnnotatedMethod read, Method method, String beanName, String place, List<String> problems) {
-        LockedMethod lock = read.lock();
+    void check(AnnotatedMethod annotated, Method method, String beanName, String location, List<String> problems) {
+        LockedMethod lock = annotated.lock();
         Object target = ProxyMethod.innermost(beans.getSingleton(beanName));
-        User user = new User(beanName, target, place, lock != null && lock.waits());
-        if (read.declaredLocks().stream().anyMatch(DeclaredLock::hasDefaultName)) {
+        Usage usage = new Usage(beanName, target, location, lock != null && lock.waits());
+        if (annotated.declaredLocks().stream().anyMatch(DeclaredLock::hasDefaultName)) {
             String name = MethodNames.name(method);
-            User other = other(locks, name, user);
-            if (other != null && other.waits() && user.waits()) {
-                log.warn("{}: {}", place, shared("lock", name, other, "one waits while the other runs"));
+            Usage other = other(locks, name, usage);
+            if (other != null && other.waits() && usage.waits()) {
+                log.warn("{}: {}", location, conflictMessage("lock", name, other, "one waits while the other runs"));
             } else if (other != null) {
-                problems.add(shared("lock", name, other, "one is skipped while the other runs"));
+                problems.add(conflictMessage("lock", name, other, "one is skipped while the other runs"));
             }
         }
-        OperationMethod operation = read.operation();
+        OperationMethod operation = annotated.operation();
         if (operation != null
                 && operation.id() != null
                 && Objects.requireNonNull(AnnotatedElementUtils.findMergedAnnotation(method, AtomicOperation.class))
                         .name()
                         .isEmpty()) {
-            User other = other(operations, operation.name(), user);
+            Usage other = other(operations, operation.name(), usage);
             if (other != null) {
-                problems.add(shared("operation", operation.name(), other, "calls with equal ids count as the same operation"));
+                problems.add(conflictMessage("operation", operation.name(), other, "calls with equal ids count as the same operation"));
             }
         }
     }
 
-    private static @Nullable User other(Map<String, User> users, String name, User user) {
-        User first = users.putIfAbsent(name, user);
-        return first == null || first.isSameAs(user) ? null : first;
+    private static @Nullable Usage other(Map<String, Usage> usages, String name, Usage usage) {
+        Usage first = usages.putIfAbsent(name, usage);
+        return first == null || first.isSameAs(usage) ? null : first;
     }
 
-    private static String shared(String what, String name, User other, String consequence) {
-        return "its " + what + " has the default name \"" + name + "\", as does that of " + other.place() + ": " + consequence + ". Set name on one of them; if both inherit the method, override it to do so.";
+    private static String conflictMessage(String kind, String name, Usage other, String consequence) {
+        return "its " + kind + " has the default name \"" + name + "\", as does that of " + other.location() + ": " + consequence + ". Set name on one of them; if both inherit the method, override it to do so.";
     }
 }

@@ -16,11 +16,11 @@ final class DestructionOrder {
     private DestructionOrder() {}
 
     static void register(ConfigurableListableBeanFactory beans, List<String> annotatedBeans) {
-        List<String> users = new ArrayList<>(List.of(beans.getBeanNamesForType(Executor.class, false, false)));
-        users.addAll(annotatedBeans);
+        List<String> dependents = new ArrayList<>(List.of(beans.getBeanNamesForType(Executor.class, false, false)));
+        dependents.addAll(annotatedBeans);
         for (Class<?> type : List.of(DistributedLockManager.class, AtomicOperationExecutor.class)) {
-            for (String used : beans.getBeanNamesForType(type, false, false)) {
-                users.forEach(user -> beans.registerDependentBean(used, user));
+            for (String dependency : beans.getBeanNamesForType(type, false, false)) {
+                dependents.forEach(dependent -> beans.registerDependentBean(dependency, dependent));
             }
         }
     }

@@ -67,8 +67,8 @@ final class DurableMethods {
         try {
             return registered.computeIfAbsent(
                     attributes.method(), method -> new DurableMethod(declared, attributes, operations));
-        } catch (IllegalArgumentException | IllegalStateException refused) {
-            attributes.problems().add("durable: " + refused.getMessage());
+        } catch (IllegalArgumentException | IllegalStateException rejected) {
+            attributes.problems().add("durable: " + rejected.getMessage());
             return null;
         } finally {
             registering.unlock();

@@ -13,18 +13,18 @@ record ExpressionText(String attribute, String owner, String text, Method method
      * Returns the exception that fails the call. Falling back to one shared value for all such calls would be slow, or
      * would hide a mistake.
      */
-    IllegalArgumentException refused(String what) {
-        return refused(what, "It must be a value that distinguishes calls, such as an id.");
+    IllegalArgumentException invalidValue(String problem) {
+        return invalidValue(problem, "It must be a value that distinguishes calls, such as an id.");
     }
 
-    IllegalArgumentException refusedAsEmpty() {
-        return refused(
+    IllegalArgumentException emptyCollection() {
+        return invalidValue(
                 "has no elements", "A call must have at least one lock. Skip the call if there is nothing to lock.");
     }
 
-    private IllegalArgumentException refused(String what, String remedy) {
-        return new IllegalArgumentException("The " + attribute + " \"" + text + "\" of the " + owner + " " + what
-                + " for this call of " + MethodNames.inWords(method) + ". " + remedy);
+    private IllegalArgumentException invalidValue(String problem, String remedy) {
+        return new IllegalArgumentException("The " + attribute + " \"" + text + "\" of the " + owner + " " + problem
+                + " for this call of " + MethodNames.describe(method) + ". " + remedy);
     }
 
     @Override

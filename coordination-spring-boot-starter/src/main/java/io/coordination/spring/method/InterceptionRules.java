@@ -21,12 +21,12 @@ import org.springframework.util.ClassUtils;
 record InterceptionRules(ConfigurableListableBeanFactory beans) {
 
     /** The name of the singleton in which Spring tracks the beans that a test overrides. */
-    private static final String REPLACED_BEANS =
+    private static final String BEAN_OVERRIDE_REGISTRY =
             "org.springframework.test.context.bean.override.internalBeanOverrideRegistry";
 
     /** Returns the reason why calls to the method bypass the advice, or null if they are intercepted. */
     @Nullable
-    String objectionTo(Method method, Class<?> targetClass, String beanName) {
+    String findProblem(Method method, Class<?> targetClass, String beanName) {
         int modifiers = method.getModifiers();
         if (Modifier.isPrivate(modifiers)) {
             return "a private method cannot be intercepted. Make it public.";
@@ -39,19 +39,19 @@ record InterceptionRules(ConfigurableListableBeanFactory beans) {
             bean = null;
         }
         if (bean != null && !mayHaveAdvice(bean)) {
-            if (beans.containsSingleton(REPLACED_BEANS)) {
+            if (beans.containsSingleton(BEAN_OVERRIDE_REGISTRY)) {
                 // The bean may have been overridden, for example by @TestBean, in which case Spring creates no proxy
                 return null;
             }
             // Prefer the more specific cause if the class or method is final
-            String structural = classProxyObjection(method, targetClass);
+            String structural = classProxyProblem(method, targetClass);
             return structural != null
                     ? structural
                     : "the bean has no proxy with the advice, because it was created before proxies" + " could be applied. Do not inject it into a BeanPostProcessor or into a dependency" + " of one, or inject it lazily with an ObjectProvider.";
         }
-        boolean byInterfaces =
+        boolean usesJdkProxy =
                 bean == null ? isProxiedByInterfaces(targetClass, beanName) : AopUtils.isJdkDynamicProxy(bean);
-        return byInterfaces ? interfaceProxyObjection(method, targetClass) : classProxyObjection(method, targetClass);
+        return usesJdkProxy ? interfaceProxyProblem(method, targetClass) : classProxyProblem(method, targetClass);
     }
 
     /** Also returns true for an opaque proxy, which does not expose its advisors. */
@@ -61,7 +61,7 @@ record InterceptionRules(ConfigurableListableBeanFactory beans) {
                 : AopUtils.isAopProxy(bean);
     }
 
-    private static @Nullable String classProxyObjection(Method method, Class<?> targetClass) {
+    private static @Nullable String classProxyProblem(Method method, Class<?> targetClass) {
         if (Modifier.isFinal(method.getModifiers())) {
             return "a final method cannot be intercepted. Remove final.";
         }
@@ -72,7 +72,7 @@ record InterceptionRules(ConfigurableListableBeanFactory beans) {
         return null;
     }
 
-    private static @Nullable String interfaceProxyObjection(Method method, Class<?> targetClass) {
+    private static @Nullable String interfaceProxyProblem(Method method, Class<?> targetClass) {
         if (method.getDeclaringClass().isInterface()
                 || ProxyMethod.ofInterfaces(ClassUtils.getAllInterfacesForClassAsSet(targetClass), method, targetClass)
                         != null) {
@@ -87,10 +87,10 @@ record InterceptionRules(ConfigurableListableBeanFactory beans) {
                         .isProxyTargetClass()) {
             return false;
         }
-        return ClassUtils.getAllInterfacesForClassAsSet(targetClass).stream().anyMatch(InterceptionRules::isForCallers);
+        return ClassUtils.getAllInterfacesForClassAsSet(targetClass).stream().anyMatch(InterceptionRules::isBusinessInterface);
     }
 
-    private static boolean isForCallers(Class<?> type) {
+    private static boolean isBusinessInterface(Class<?> type) {
         return type.getMethods().length > 0
                 && type != InitializingBean.class
                 && type != DisposableBean.class

@@ -18,10 +18,10 @@ public final class InvalidAnnotationException extends CoordinationException {
      * @param problems the problems, each naming its bean and method
      */
     InvalidAnnotationException(List<String> problems) {
-        super(inWords(problems), null);
+        super(buildMessage(problems), null);
     }
 
-    private static String inWords(List<String> problems) {
+    private static String buildMessage(List<String> problems) {
         String heading = problems.size() == 1
                 ? "Found an invalid method annotation:"
                 : "Found " + problems.size() + " invalid method annotations:";

@@ -55,11 +55,11 @@ record JobMethod(LockedMethod locked, DeclaredLock lock, JobSettings settings, S
         SchedulerLock annotation =
                 Objects.requireNonNull(AnnotatedElementUtils.findMergedAnnotation(method, SchedulerLock.class));
         DeclaredLock lock = locked.declared().get(annotations.indexOf(merged.synthesize()));
-        JobSettings plain = JobSettings.of(lock.options().lease())
+        JobSettings baseSettings = JobSettings.of(lock.options().lease())
                 .withFiresWithoutStore(locked.onStoreFailure() != OnStoreFailure.SKIP);
         JobSettings settings = attributes.create(
                 "",
-                () -> plain.withRetriesAfterCrash(annotation.retriesAfterCrash())
+                () -> baseSettings.withRetriesAfterCrash(annotation.retriesAfterCrash())
                         .withCatchUp(annotation.catchUp()));
         if (AnnotatedElementUtils.getMergedRepeatableAnnotations(method, Scheduled.class, Schedules.class)
                 .isEmpty()) {
@@ -79,12 +79,12 @@ record JobMethod(LockedMethod locked, DeclaredLock lock, JobSettings settings, S
     JobFinder.Job describe(ScheduledMethod method) {
         String name = lock.name();
         if (lock.key() != null) {
-            name += " " + lock.key().keys(new Unstarted(method));
+            name += " " + lock.key().keys(new UnstartedInvocation(method));
         }
         return new JobFinder.Job(name, settings, !lock.options().minimumHold().isZero());
     }
 
-    private record Unstarted(ScheduledMethod scheduled) implements MethodInvocation {
+    private record UnstartedInvocation(ScheduledMethod scheduled) implements MethodInvocation {
 
         @Override
         public Method getMethod() {
@@ -117,13 +117,13 @@ record JobMethod(LockedMethod locked, DeclaredLock lock, JobSettings settings, S
     JobTick begin(ScheduledCall call) {
         LockOptions options = lock.options();
         Duration maximum = options.renew() ? options.maximumHold() : options.lease();
-        boolean isChosen = !maximum.equals(LockOptions.defaults().maximumHold());
+        boolean isExplicit = !maximum.equals(LockOptions.defaults().maximumHold());
         JobTick tick = call.begin(new Hold(
                 options.minimumHold(),
                 maximum.compareTo(options.minimumHold()) < 0 ? options.minimumHold() : maximum,
-                isChosen));
+                isExplicit));
         if (tick != null && !call.isClaimed() && locked.onStoreFailure() == OnStoreFailure.FAIL) {
-            throw new JobNotStartedException(MethodNames.inWords(locked.method()), tick);
+            throw new JobNotStartedException(MethodNames.describe(locked.method()), tick);
         }
         if ((locked.result().isStage() || locked.result().isPublisher()) && !locked.endsWhenLost()) {
             // Such work runs to completion, and reports a lost lease only afterwards

@@ -71,8 +71,8 @@ final class KeptLeases {
      * @param end completes when the call has ended
      */
     CompletableFuture<Map<Resource, Lease>> enter(
-            LockSet wanted, Map<Resource, Lease> enclosing, CompletableFuture<?> end) {
-        List<Resource> resources = wanted.resources().stream()
+            LockSet requested, Map<Resource, Lease> enclosing, CompletableFuture<?> end) {
+        List<Resource> resources = requested.resources().stream()
                 .filter(resource -> !isHeld(enclosing.get(resource)))
                 .toList();
         CompletableFuture<?> earlier = queue(resources, end);
@@ -80,9 +80,9 @@ final class KeptLeases {
             return CompletableFuture.completedFuture(withKept(enclosing, resources));
         }
         return earlier.thenApply(ended -> withKept(enclosing, resources))
-                .completeOnTimeout(enclosing, wanted.waitAtMost().toNanos(), TimeUnit.NANOSECONDS)
+                .completeOnTimeout(enclosing, requested.waitAtMost().toNanos(), TimeUnit.NANOSECONDS)
                 // Switch threads, or a long queue of calls that complete immediately would overflow the stack
-                .thenApplyAsync(rights -> rights, Schedulers.boundedElastic()::schedule);
+                .thenApplyAsync(reentrantLeases -> reentrantLeases, Schedulers.boundedElastic()::schedule);
     }
 
     private CompletableFuture<?> queue(List<Resource> resources, CompletableFuture<?> end) {
@@ -91,21 +91,21 @@ final class KeptLeases {
                     .filter(calls::containsKey)
                     .map(calls::get)
                     .toArray(CompletableFuture<?>[]::new));
-            CompletableFuture<?> withThis = CompletableFuture.allOf(earlier, end);
-            resources.forEach(resource -> calls.put(resource, withThis));
+            CompletableFuture<?> includingThisCall = CompletableFuture.allOf(earlier, end);
+            resources.forEach(resource -> calls.put(resource, includingThisCall));
             return earlier;
         }
     }
 
     private Map<Resource, Lease> withKept(Map<Resource, Lease> enclosing, List<Resource> resources) {
-        Map<Resource, Lease> rights = new HashMap<>(enclosing);
+        Map<Resource, Lease> reentrantLeases = new HashMap<>(enclosing);
         for (Resource resource : resources) {
             Lease kept = leases.get(resource);
             if (kept != null) {
-                rights.put(resource, kept);
+                reentrantLeases.put(resource, kept);
             }
         }
-        return rights;
+        return reentrantLeases;
     }
 
     private static boolean isHeld(@Nullable Lease lease) {
@@ -117,44 +117,44 @@ final class KeptLeases {
      * have ended.
      */
     void keep(Lease lease) {
-        Release release = release();
+        ReleaseSynchronization release = release();
         if (release != null) {
             lease.byResource().forEach(release::add);
         }
     }
 
     /** Returns null if no transaction is running. */
-    private synchronized @Nullable Release release() {
+    private synchronized @Nullable ReleaseSynchronization release() {
         if (!transaction.isSynchronizationActive() || !transaction.isActualTransactionActive()) {
             return null;
         }
         for (TransactionSynchronization each : transaction.getSynchronizations()) {
-            if (each instanceof Release release) {
+            if (each instanceof ReleaseSynchronization release) {
                 return release;
             }
         }
-        Release release = new Release();
+        ReleaseSynchronization release = new ReleaseSynchronization();
         transaction.registerSynchronization(release);
         return release;
     }
 
     /** Holds the leases of one transaction, and releases them when it completes. */
-    private final class Release implements TransactionSynchronization {
+    private final class ReleaseSynchronization implements TransactionSynchronization {
 
-        private final Map<Resource, Lease> own = new ConcurrentHashMap<>();
+        private final Map<Resource, Lease> ownLeases = new ConcurrentHashMap<>();
         private volatile boolean hasCompleted;
 
         void add(Resource resource, Lease lease) {
-            Lease second = lease.reenter();
-            if (leases.putIfAbsent(resource, second) != null) {
-                second.close();
+            Lease handle = lease.reenter();
+            if (leases.putIfAbsent(resource, handle) != null) {
+                handle.close();
                 return;
             }
-            own.put(resource, second);
+            ownLeases.put(resource, handle);
             // A cancelled transaction completes while its calls are still running
             if (hasCompleted) {
-                leases.remove(resource, second);
-                second.close();
+                leases.remove(resource, handle);
+                handle.close();
             }
         }
 
@@ -169,7 +169,7 @@ final class KeptLeases {
             return Mono.defer(() -> {
                 hasCompleted = true;
                 List<Mono<Boolean>> releases = new ArrayList<>();
-                own.forEach((resource, lease) -> {
+                ownLeases.forEach((resource, lease) -> {
                     leases.remove(resource, lease);
                     releases.add(Mono.fromFuture(lease.closeAsync(), true));
                 });

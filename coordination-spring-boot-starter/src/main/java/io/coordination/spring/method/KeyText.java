@@ -30,15 +30,15 @@ import org.springframework.util.StringUtils;
 final class KeyText implements TypeConverter {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
-    private static final SpelExpressionParser PROPERTIES = new SpelExpressionParser();
+    private static final SpelExpressionParser PARSER = new SpelExpressionParser();
 
-    private final ExpressionText written;
+    private final ExpressionText source;
     private final ConversionService conversion;
     private final TypeConverter standard = new StandardTypeConverter();
     private final AtomicBoolean hasWarned = new AtomicBoolean();
 
-    KeyText(ExpressionText written, ConversionService conversion) {
-        this.written = written;
+    KeyText(ExpressionText source, ConversionService conversion) {
+        this.source = source;
         this.conversion = conversion;
     }
 
@@ -91,8 +91,8 @@ final class KeyText implements TypeConverter {
         return standard.canConvert(from, to) ? standard.convertValue(value, from, to) : value.toString();
     }
 
-    private static @Nullable Object withPortableElements(@Nullable Object given) {
-        Object value = given instanceof Optional<?> optional && optional.isPresent() ? optional.get() : given;
+    private static @Nullable Object withPortableElements(@Nullable Object input) {
+        Object value = input instanceof Optional<?> optional && optional.isPresent() ? optional.get() : input;
         if (value instanceof Collection<?> elements) {
             return elements.stream().map(KeyText::withPortableElements).toList();
         }
@@ -124,24 +124,24 @@ final class KeyText implements TypeConverter {
         }
     }
 
-    private void warnOnce(EntityId id, String advice) {
+    private void warnOnce(EntityId id, String suggestionFormat) {
         if (!id.properties().isEmpty() && hasWarned.compareAndSet(false, true)) {
-            String path = advice.formatted(written.text(), id.properties().get(0));
+            String path = suggestionFormat.formatted(source.text(), id.properties().get(0));
             log.warn(
                     id.isDeclared()
                             ? "{} of {} is an entity, whose string form changes with its state, so its" + " id is used instead. Write \"{}\"."
                             : "{} of {} uses the whole string form of an object, so each change to the" + " object results in a different lock. Write \"{}\" if the id is enough.",
-                    written,
-                    MethodNames.inWords(written.method()),
+                    source,
+                    MethodNames.describe(source.method()),
                     path);
         }
     }
 
     private String idOf(Object entity, String property) {
-        Object id = PROPERTIES.parseRaw(property).getValue(entity);
+        Object id = PARSER.parseRaw(property).getValue(entity);
         String text = id == null ? null : of(id);
         if (text == null) {
-            throw written.refused("has no " + property);
+            throw source.invalidValue("has no " + property);
         }
         return text;
     }
@@ -156,9 +156,9 @@ final class KeyText implements TypeConverter {
     record EntityId(List<String> properties, boolean isDeclared) {
 
         private static final Set<String> ANNOTATIONS = Set.of("Id", "EmbeddedId");
-        private static final String USUAL = "id";
+        private static final String DEFAULT_ID_PROPERTY = "id";
 
-        private static final ClassValue<EntityId> KNOWN = new ClassValue<>() {
+        private static final ClassValue<EntityId> CACHE = new ClassValue<>() {
             @Override
             protected EntityId computeValue(Class<?> type) {
                 Set<String> declared = new TreeSet<>();
@@ -167,13 +167,13 @@ final class KeyText implements TypeConverter {
                 if (!declared.isEmpty()) {
                     return new EntityId(List.copyOf(declared), true);
                 }
-                List<String> all = PropertyPath.properties(type);
-                return new EntityId(all.size() > 1 && all.contains(USUAL) ? List.of(USUAL) : List.of(), false);
+                List<String> propertyNames = PropertyPath.properties(type);
+                return new EntityId(propertyNames.size() > 1 && propertyNames.contains(DEFAULT_ID_PROPERTY) ? List.of(DEFAULT_ID_PROPERTY) : List.of(), false);
             }
         };
 
         static EntityId of(Class<?> type) {
-            return KNOWN.get(type);
+            return CACHE.get(type);
         }
 
         private static boolean isId(AnnotatedElement member) {

@@ -26,9 +26,9 @@ record LeaderMethod(String group, Elsewhere elsewhere, ReturnType result, Suppli
                     hasBegun.set(true);
                     return inner.call(invocation);
                 });
-            } catch (NotLeaderException notHere) {
+            } catch (NotLeaderException notLeader) {
                 if (hasBegun.get() || elsewhere == Elsewhere.FAIL) {
-                    throw notHere;
+                    throw notLeader;
                 }
                 return result.skipped();
             }

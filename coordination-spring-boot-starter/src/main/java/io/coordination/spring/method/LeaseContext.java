@@ -14,20 +14,20 @@ import reactor.util.context.ContextView;
  */
 final class LeaseContext {
 
-    private record Rights(Map<Resource, Lease> byResource, AtomicBoolean cancelled) {}
+    private record HeldLeases(Map<Resource, Lease> byResource, AtomicBoolean cancelled) {}
 
     private LeaseContext() {}
 
     static Context with(Context context, Lease lease) {
-        Map<Resource, Lease> all = new HashMap<>(held(context));
-        all.putAll(lease.byResource());
-        return context.put(Lease.class, lease).put(Rights.class, new Rights(all, new AtomicBoolean()));
+        Map<Resource, Lease> merged = new HashMap<>(held(context));
+        merged.putAll(lease.byResource());
+        return context.put(Lease.class, lease).put(HeldLeases.class, new HeldLeases(merged, new AtomicBoolean()));
     }
 
     /** Returns the innermost lease of each requested resource. A context may outlive its leases. */
     static Map<Resource, Lease> held(ContextView context) {
-        Rights rights = context.getOrDefault(Rights.class, null);
-        return rights == null ? Map.of() : rights.byResource();
+        HeldLeases heldLeases = context.getOrDefault(HeldLeases.class, null);
+        return heldLeases == null ? Map.of() : heldLeases.byResource();
     }
 
     /**
@@ -37,11 +37,11 @@ final class LeaseContext {
      * @param inside a context returned by {@link #with}
      */
     static void cancel(ContextView inside) {
-        inside.get(Rights.class).cancelled().set(true);
+        inside.get(HeldLeases.class).cancelled().set(true);
     }
 
     static boolean isCancelled(ContextView context) {
-        Rights rights = context.getOrDefault(Rights.class, null);
-        return rights != null && rights.cancelled().get();
+        HeldLeases heldLeases = context.getOrDefault(HeldLeases.class, null);
+        return heldLeases != null && heldLeases.cancelled().get();
     }
 }

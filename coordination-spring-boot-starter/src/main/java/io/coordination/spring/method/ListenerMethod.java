@@ -13,7 +13,7 @@ import org.springframework.util.ReflectionUtils;
  */
 final class ListenerMethod implements MessageHandler<Object> {
 
-    static final String OBJECTION =
+    static final String PROXY_PROBLEM =
             "its proxy does not delegate this method. Make the method public and not final; if the" + " proxy is interface-based, add the method to an interface, or set" + " spring.aop.proxy-target-class to true.";
 
     final Method method;
@@ -21,7 +21,7 @@ final class ListenerMethod implements MessageHandler<Object> {
 
     private final BeanFactory beans;
     private final String beanName;
-    private volatile @Nullable Callable callable;
+    private volatile @Nullable ResolvedMethod resolvedMethod;
 
     ListenerMethod(BeanFactory beans, String beanName, Method method, ListenerParameters parameters) {
         this.beans = beans;
@@ -33,20 +33,20 @@ final class ListenerMethod implements MessageHandler<Object> {
     @Override
     public void handle(ReceivedMessage<Object> message) throws Exception {
         Object bean = bean();
-        Callable known = callable;
-        if (known == null || known.type != bean.getClass()) {
+        ResolvedMethod cached = resolvedMethod;
+        if (cached == null || cached.type != bean.getClass()) {
             Method found = methodOf(bean, method);
             if (found == null) {
-                throw new IllegalStateException("The bean \"" + beanName + "\" cannot receive messages: " + OBJECTION);
+                throw new IllegalStateException("The bean \"" + beanName + "\" cannot receive messages: " + PROXY_PROBLEM);
             }
             ReflectionUtils.makeAccessible(found);
-            known = new Callable(bean.getClass(), found);
-            callable = known;
+            cached = new ResolvedMethod(bean.getClass(), found);
+            resolvedMethod = cached;
         }
         if (Signatures.isCoroutine(method)) {
-            BlockingCoroutine.run(bean, known.method, parameters.arguments(message));
+            BlockingCoroutine.run(bean, cached.method, parameters.arguments(message));
         } else {
-            ProxyMethod.call(bean, known.method, parameters.arguments(message));
+            ProxyMethod.call(bean, cached.method, parameters.arguments(message));
         }
     }
 
@@ -59,5 +59,5 @@ final class ListenerMethod implements MessageHandler<Object> {
         return AopUtils.isAopProxy(bean) ? ProxyMethod.of(bean, method) : method;
     }
 
-    private record Callable(Class<?> type, Method method) {}
+    private record ResolvedMethod(Class<?> type, Method method) {}
 }

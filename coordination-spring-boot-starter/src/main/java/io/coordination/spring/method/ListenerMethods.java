@@ -26,14 +26,14 @@ final class ListenerMethods {
     private final ConfigurableListableBeanFactory beans;
     private final ObjectProvider<Inbox> inboxes;
     private final List<Subscriber<?>> found = new ArrayList<>();
-    private @Nullable Map<String, String> places;
+    private @Nullable Map<String, String> locations;
 
     ListenerMethods(ConfigurableListableBeanFactory beans, ObjectProvider<Inbox> inboxes) {
         this.beans = beans;
         this.inboxes = inboxes;
     }
 
-    void read(String beanName, Class<?> type, Method method, String place, List<String> problems) {
+    void read(String beanName, Class<?> type, Method method, String location, List<String> problems) {
         if (registry() == null) {
             problems.add("no messages can be delivered to it. Do not exclude CoordinationMessagesAutoConfiguration.");
         }
@@ -41,7 +41,7 @@ final class ListenerMethods {
         if (subscriber == null) {
             return;
         }
-        String other = places().putIfAbsent(subscriber.name(), place);
+        String other = locations().putIfAbsent(subscriber.name(), location);
         if (other != null) {
             problems.add(
                     "its name \"" + subscriber.name() + "\" is also used by " + other + ". Rename one of them.");
@@ -61,14 +61,14 @@ final class ListenerMethods {
     }
 
     /** Returns the location where each subscriber is declared, by subscriber name. */
-    private Map<String, String> places() {
-        Map<String, String> known = places;
+    private Map<String, String> locations() {
+        Map<String, String> known = locations;
         if (known == null) {
             known = new HashMap<>();
             for (String bean : beans.getBeanNamesForType(Subscriber.class)) {
                 known.put(beans.getBean(bean, Subscriber.class).name(), "the bean \"" + bean + "\"");
             }
-            places = known;
+            locations = known;
         }
         return known;
     }
@@ -78,9 +78,9 @@ final class ListenerMethods {
             String beanName, Class<?> targetClass, Method method, List<String> problems) {
         int before = problems.size();
         CausalListener annotation = AnnotatedMethods.annotation(method, CausalListener.class, problems);
-        String objection = objectionTo(beanName, method);
-        if (objection != null) {
-            problems.add(objection);
+        String problem = findProblem(beanName, method);
+        if (problem != null) {
+            problems.add(problem);
         }
         if (annotation == null) {
             return null;
@@ -90,7 +90,7 @@ final class ListenerMethods {
         SubscriberOptions options = options(annotation, attributes, problems);
         String topic = attributes.text("topic", annotation.topic());
         String name = annotation.name().isEmpty()
-                ? ofScope(beanName) + "." + method.getName()
+                ? originalBeanName(beanName) + "." + method.getName()
                 : attributes.text("name", annotation.name());
         CallExpression key = CallExpression.read("key", "listener \"" + name + "\"", annotation.key(), attributes);
         checkOnce(annotation, topic, problems);
@@ -117,9 +117,9 @@ final class ListenerMethods {
                     "exactlyOnce means once for each instance, which contradicts oncePerApplication. Remove exactlyOnce.");
         }
         SubscriberRegistry registry = registry();
-        String objection = registry == null ? null : registry.objectionToOnce(topic);
-        if (objection != null) {
-            problems.add(objection);
+        String problem = registry == null ? null : registry.objectionToOnce(topic);
+        if (problem != null) {
+            problems.add(problem);
         }
     }
 
@@ -127,23 +127,23 @@ final class ListenerMethods {
      * A listener that runs once per application has different defaults, so an attribute applies only if it is set
      * explicitly.
      */
-    private static SubscriberOptions ofOnce(SubscriberOptions said, Method method) {
-        Set<String> written = WrittenAttributes.of(method, CausalListener.class);
-        SubscriberOptions unset = SubscriberOptions.defaults();
-        SubscriberOptions options = OncePerApplication.DEFAULTS.withTimeout(said.timeout());
-        if (written.contains("concurrency") || said.concurrency() != unset.concurrency()) {
-            options = options.withConcurrency(said.concurrency());
+    private static SubscriberOptions oncePerApplicationOptions(SubscriberOptions declared, Method method) {
+        Set<String> explicitAttributes = WrittenAttributes.of(method, CausalListener.class);
+        SubscriberOptions defaults = SubscriberOptions.defaults();
+        SubscriberOptions options = OncePerApplication.DEFAULTS.withTimeout(declared.timeout());
+        if (explicitAttributes.contains("concurrency") || declared.concurrency() != defaults.concurrency()) {
+            options = options.withConcurrency(declared.concurrency());
         }
-        return written.contains("attempts") || said.attempts() != unset.attempts()
-                ? options.withAttempts(said.attempts())
+        return explicitAttributes.contains("attempts") || declared.attempts() != defaults.attempts()
+                ? options.withAttempts(declared.attempts())
                 : options;
     }
 
     private SubscriberOptions options(
             CausalListener annotation, AnnotationAttributes attributes, List<String> problems) {
         SubscriberOptions options = SubscriberOptions.defaults();
-        Integer concurrency = attributes.valid("concurrency", annotation.concurrency(), options::withConcurrency);
-        Integer attempts = attributes.valid("attempts", annotation.attempts(), options::withAttempts);
+        Integer concurrency = attributes.validate("concurrency", annotation.concurrency(), options::withConcurrency);
+        Integer attempts = attributes.validate("attempts", annotation.attempts(), options::withAttempts);
         Duration timeout = attributes.duration("timeout", annotation.timeout(), options::withTimeout);
         if (concurrency != null) {
             options = options.withConcurrency(concurrency);
@@ -155,7 +155,7 @@ final class ListenerMethods {
             options = options.withTimeout(timeout);
         }
         if (annotation.oncePerApplication()) {
-            return ofOnce(options, attributes.method());
+            return oncePerApplicationOptions(options, attributes.method());
         }
         if (annotation.exactlyOnce()) {
             Inbox inbox = inboxes.getIfUnique();
@@ -167,7 +167,7 @@ final class ListenerMethods {
         return options;
     }
 
-    private @Nullable String objectionTo(String beanName, Method method) {
+    private @Nullable String findProblem(String beanName, Method method) {
         if (Modifier.isPrivate(method.getModifiers())) {
             return "a private method would be called without the advice of the bean. Make it public.";
         }
@@ -175,20 +175,20 @@ final class ListenerMethods {
             return "a static method would be called without the bean. Make it an instance method.";
         }
         Class<?> returned = Signatures.returnType(method);
-        if (Signatures.isCoroutine(method) && Signatures.objectionToCoroutines() != null) {
-            return Signatures.objectionToCoroutines() + ".";
+        if (Signatures.isCoroutine(method) && Signatures.findCoroutineSupportProblem() != null) {
+            return Signatures.findCoroutineSupportProblem() + ".";
         }
         if (returned != void.class && !Signatures.isFlow(returned)) {
             return "it returns " + returned.getSimpleName() + ", which would be ignored. Make it return void; the message counts as handled when the" + " method returns.";
         }
         Object bean = beans.getSingleton(beanName);
-        boolean isPassedOn =
+        boolean isDelegated =
                 bean == null || bean instanceof FactoryBean || ListenerMethod.methodOf(bean, method) != null;
-        return isPassedOn ? null : ListenerMethod.OBJECTION;
+        return isDelegated ? null : ListenerMethod.PROXY_PROBLEM;
     }
 
     /** Strips the prefix that Spring adds to the name of the target bean of a scoped proxy. */
-    private static String ofScope(String beanName) {
+    private static String originalBeanName(String beanName) {
         return ScopedProxyUtils.isScopedTarget(beanName) ? ScopedProxyUtils.getOriginalBeanName(beanName) : beanName;
     }
 }

@@ -18,7 +18,7 @@ import org.springframework.core.GenericTypeResolver;
  */
 record ListenerParameters(Type payload, List<Boolean> areMessages) {
 
-    private static final Set<List<Boolean>> POSSIBLE =
+    private static final Set<List<Boolean>> SUPPORTED_SIGNATURES =
             Set.of(List.of(false), List.of(true), List.of(false, true), List.of(true, false));
 
     /** Returns null if the parameters are not valid for a listener, and adds the reason to {@code problems}. */
@@ -26,13 +26,13 @@ record ListenerParameters(Type payload, List<Boolean> areMessages) {
         List<Boolean> areMessages = Signatures.parameterTypes(method).stream()
                 .map(type -> type == ReceivedMessage.class)
                 .toList();
-        if (!POSSIBLE.contains(areMessages)) {
+        if (!SUPPORTED_SIGNATURES.contains(areMessages)) {
             problems.add("it takes " + areMessages.size() + " parameters that are not valid for a listener." + " It must take the payload, a ReceivedMessage of the payload, or both.");
             return null;
         }
-        int payloadAt = Math.max(0, areMessages.indexOf(false));
-        Type payload = GenericTypeResolver.resolveType(method.getGenericParameterTypes()[payloadAt], targetClass);
-        if (areMessages.get(payloadAt)) {
+        int payloadIndex = Math.max(0, areMessages.indexOf(false));
+        Type payload = GenericTypeResolver.resolveType(method.getGenericParameterTypes()[payloadIndex], targetClass);
+        if (areMessages.get(payloadIndex)) {
             payload = payload instanceof ParameterizedType message ? message.getActualTypeArguments()[0] : null;
         }
         if (payload == null || payload instanceof TypeVariable<?> || payload instanceof WildcardType) {

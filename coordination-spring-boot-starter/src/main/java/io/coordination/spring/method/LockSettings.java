@@ -58,28 +58,28 @@ public record LockSettings(
     /** Returns these settings, with unset values taken from more general settings. */
     LockSettings over(LockSettings general) {
         return new LockSettings(
-                first(lease, general.lease),
-                givesWait() ? waitAtMost : general.waitAtMost,
-                first(retryInterval, general.retryInterval),
-                first(maxRetries, general.maxRetries),
-                first(maximumHold, general.maximumHold),
-                first(onLost, general.onLost),
-                first(renew, general.renew),
-                first(minimumHold, general.minimumHold),
-                first(whenBusy, general.whenBusy),
-                first(onStoreFailure, general.onStoreFailure),
-                first(permits, general.permits));
+                firstNonNull(lease, general.lease),
+                definesWait() ? waitAtMost : general.waitAtMost,
+                firstNonNull(retryInterval, general.retryInterval),
+                firstNonNull(maxRetries, general.maxRetries),
+                firstNonNull(maximumHold, general.maximumHold),
+                firstNonNull(onLost, general.onLost),
+                firstNonNull(renew, general.renew),
+                firstNonNull(minimumHold, general.minimumHold),
+                firstNonNull(whenBusy, general.whenBusy),
+                firstNonNull(onStoreFailure, general.onStoreFailure),
+                firstNonNull(permits, general.permits));
     }
 
     // Retry settings from this source take precedence over the wait from a more general source
-    private boolean givesWait() {
+    private boolean definesWait() {
         return waitAtMost != null || retryInterval != null || maxRetries != null;
     }
 
     LockOptions over(LockOptions defaults) {
         return new LockOptions(
                 lease == null ? defaults.lease() : lease,
-                givesWait() ? waitAtMost : defaults.waitAtMost(),
+                definesWait() ? waitAtMost : defaults.waitAtMost(),
                 retryInterval == null ? defaults.retryInterval() : retryInterval,
                 maxRetries == null ? defaults.maxRetries() : maxRetries,
                 maximumHold == null ? defaults.maximumHold() : maximumHold,
@@ -89,7 +89,7 @@ public record LockSettings(
                 permits == null ? defaults.permits() : permits);
     }
 
-    private static <T> @Nullable T first(@Nullable T specific, @Nullable T general) {
+    private static <T> @Nullable T firstNonNull(@Nullable T specific, @Nullable T general) {
         return specific == null ? general : specific;
     }
 }

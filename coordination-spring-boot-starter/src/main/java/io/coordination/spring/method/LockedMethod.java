@@ -38,22 +38,22 @@ record LockedMethod(
     /** Returns the locks for a call. If two annotations name the same resource, the options of the first one apply. */
     LockSet locksOf(MethodInvocation invocation) {
         DeclaredLock first = declared.get(0);
-        List<Resource> ofFirst = first.resources(invocation);
-        if (declared.size() == 1 && ofFirst.size() == 1) {
+        List<Resource> firstResources = first.resources(invocation);
+        if (declared.size() == 1 && firstResources.size() == 1) {
             // Fast path: the common case needs no map and no sorting
-            return LockSet.of(ofFirst.get(0), first.options());
+            return LockSet.of(firstResources.get(0), first.options());
         }
-        Map<Resource, LockOptions> all = new HashMap<>();
+        Map<Resource, LockOptions> optionsByResource = new HashMap<>();
         for (int i = 0; i < declared.size(); i++) {
             DeclaredLock lock = declared.get(i);
-            for (Resource resource : i == 0 ? ofFirst : lock.resources(invocation)) {
-                all.putIfAbsent(resource, lock.options());
+            for (Resource resource : i == 0 ? firstResources : lock.resources(invocation)) {
+                optionsByResource.putIfAbsent(resource, lock.options());
             }
         }
-        if (all.isEmpty()) {
-            throw Objects.requireNonNull(first.key()).written().refusedAsEmpty();
+        if (optionsByResource.isEmpty()) {
+            throw Objects.requireNonNull(first.key()).source().emptyCollection();
         }
-        return LockSet.of(all.keySet(), resource -> Objects.requireNonNull(all.get(resource)));
+        return LockSet.of(optionsByResource.keySet(), resource -> Objects.requireNonNull(optionsByResource.get(resource)));
     }
 
     /** Whether a call that finds a lock busy may still run later. */
@@ -152,7 +152,7 @@ record LockedMethod(
     }
 
     private void checkCanSkip(String attribute, List<String> problems) {
-        if (!result.canSkip() && ReturnType.objectionTo(method) == null) {
+        if (!result.canSkip() && ReturnType.findProblem(method) == null) {
             problems.add("a skipped call has no value for its return type, which is "
                     + Signatures.returnType(method).getSimpleName()
                     + ". Return void, Optional, Mono, Flux, a nullable Kotlin type, or a CompletionStage of Void or Optional, or set "

@@ -14,12 +14,12 @@ final class MethodNames {
         return ClassUtils.getUserClass(method.getDeclaringClass()).getSimpleName() + "." + method.getName();
     }
 
-    static String inWords(Method method) {
-        return inWords(method, method.getDeclaringClass());
+    static String describe(Method method) {
+        return describe(method, method.getDeclaringClass());
     }
 
-    static String inWords(Method method, Class<?> targetClass) {
-        Class<?> named = ProxyMethod.isForInterfaces(targetClass)
+    static String describe(Method method, Class<?> targetClass) {
+        Class<?> named = ProxyMethod.isGeneratedImplementation(targetClass)
                 ? method.getDeclaringClass()
                 : ClassUtils.getUserClass(targetClass);
         return Signatures.parameterTypes(method).stream()

@@ -12,20 +12,20 @@ import org.springframework.util.ReflectionUtils;
  */
 final class Mocks {
 
-    private static final @Nullable Method DETAILS = details();
+    private static final @Nullable Method MOCKING_DETAILS_METHOD = details();
 
     private Mocks() {}
 
     static boolean isMock(@Nullable Object bean) {
-        if (DETAILS == null || bean == null) {
+        if (MOCKING_DETAILS_METHOD == null || bean == null) {
             return false;
         }
-        Object details = Objects.requireNonNull(ReflectionUtils.invokeMethod(DETAILS, null, bean));
-        return is("isMock", details) && !is("isSpy", details);
+        Object details = Objects.requireNonNull(ReflectionUtils.invokeMethod(MOCKING_DETAILS_METHOD, null, bean));
+        return invokeBoolean("isMock", details) && !invokeBoolean("isSpy", details);
     }
 
-    private static boolean is(String question, Object details) {
-        Method method = ReflectionUtils.findMethod(details.getClass(), question);
+    private static boolean invokeBoolean(String methodName, Object details) {
+        Method method = ReflectionUtils.findMethod(details.getClass(), methodName);
         return Boolean.TRUE.equals(ReflectionUtils.invokeMethod(Objects.requireNonNull(method), details));
     }
 
@@ -33,7 +33,7 @@ final class Mocks {
         try {
             Class<?> mockito = ClassUtils.forName("org.mockito.Mockito", Mocks.class.getClassLoader());
             return ReflectionUtils.findMethod(mockito, "mockingDetails", Object.class);
-        } catch (ClassNotFoundException | LinkageError notThere) {
+        } catch (ClassNotFoundException | LinkageError mockitoAbsent) {
             return null;
         }
     }

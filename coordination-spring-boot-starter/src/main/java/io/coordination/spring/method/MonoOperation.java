@@ -20,10 +20,10 @@ record MonoOperation(OperationMethod method) implements MethodCall {
     @Override
     public Object run(MethodInvocation invocation) {
         MethodInvocation call = ((ProxyMethodInvocation) invocation).invocableClone();
-        return Mono.deferContextual(surroundings -> Mono.create(sink -> {
-            SubscriptionTurn turn = new SubscriptionTurn(method, call, surroundings);
+        return Mono.deferContextual(subscriberContext -> Mono.create(sink -> {
+            SubscriptionTurn turn = new SubscriptionTurn(method, call, subscriberContext);
             sink.onCancel(turn::cancel);
-            turn.submit(sink, context -> work(turn, surroundings, context));
+            turn.submit(sink, context -> work(turn, subscriberContext, context));
         }));
     }
 
@@ -32,12 +32,12 @@ record MonoOperation(OperationMethod method) implements MethodCall {
      * ended.
      */
     private static CompletionStage<@Nullable Object> work(
-            SubscriptionTurn turn, ContextView surroundings, OperationContext context) {
+            SubscriptionTurn turn, ContextView subscriberContext, OperationContext context) {
         CompletableFuture<@Nullable Object> end = new CompletableFuture<>();
         Disposable subscription = Mono.from(turn.proceed())
                 .contextWrite(inside -> turn.within(inside, context))
                 .subscribe(
-                        end::complete, end::completeExceptionally, () -> end.complete(null), Context.of(surroundings));
+                        end::complete, end::completeExceptionally, () -> end.complete(null), Context.of(subscriberContext));
         context.onCancel(() -> {
             subscription.dispose();
             end.completeExceptionally(SubscriptionTurn.cancellation(context));

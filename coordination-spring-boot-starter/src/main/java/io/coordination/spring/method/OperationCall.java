@@ -31,7 +31,7 @@ final class OperationCall {
     @Nullable
     Object proceed(OperationContext context, RunningTransaction transaction) throws Exception {
         if (method.lock() != null && context.attempt() == 1) {
-            context.lease().ifPresent(transaction::keepsToo);
+            context.lease().ifPresent(transaction::adoptSecondHandle);
         }
         begun = true;
         // An invocation can proceed only once, and operations are retried
@@ -48,7 +48,7 @@ final class OperationCall {
         return begun;
     }
 
-    void begins() {
+    void markBegun() {
         begun = true;
     }
 

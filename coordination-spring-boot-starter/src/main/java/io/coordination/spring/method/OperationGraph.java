@@ -19,60 +19,60 @@ final class OperationGraph {
      */
     record Declaration(String name, boolean hasId, List<String> dependsOn) {}
 
-    private record Declared(String place, Declaration operation) {}
+    private record LocatedDeclaration(String location, Declaration operation) {}
 
-    private final List<Declared> all = new ArrayList<>();
-    private final Map<String, List<Declared>> byName = new TreeMap<>();
+    private final List<LocatedDeclaration> declarations = new ArrayList<>();
+    private final Map<String, List<LocatedDeclaration>> byName = new TreeMap<>();
 
-    void add(String place, Declaration operation) {
-        Declared declared = new Declared(place, operation);
-        all.add(declared);
+    void add(String location, Declaration operation) {
+        LocatedDeclaration declared = new LocatedDeclaration(location, operation);
+        declarations.add(declared);
         byName.computeIfAbsent(operation.name(), name -> new ArrayList<>()).add(declared);
     }
 
     /** Returns the location of the first operation, or null if there are none. */
     @Nullable
-    String firstPlace() {
-        return all.isEmpty() ? null : all.get(0).place();
+    String firstLocation() {
+        return declarations.isEmpty() ? null : declarations.get(0).location();
     }
 
     List<String> problems() {
         List<String> problems = new ArrayList<>();
-        for (Declared declared : all) {
-            for (String first : declared.operation().dependsOn()) {
-                String objection = objection(declared.operation(), first);
-                if (objection != null) {
-                    problems.add(declared.place() + ": " + objection);
+        for (LocatedDeclaration declared : declarations) {
+            for (String dependency : declared.operation().dependsOn()) {
+                String dependencyProblem = dependencyProblem(declared.operation(), dependency);
+                if (dependencyProblem != null) {
+                    problems.add(declared.location() + ": " + dependencyProblem);
                 }
             }
         }
-        Set<String> done = new HashSet<>();
-        byName.keySet().forEach(name -> search(name, new ArrayList<>(), done, problems));
+        Set<String> visited = new HashSet<>();
+        byName.keySet().forEach(name -> findCycles(name, new ArrayList<>(), visited, problems));
         return problems;
     }
 
-    private @Nullable String objection(Declaration operation, String first) {
-        List<Declared> named = byName.get(first);
+    private @Nullable String dependencyProblem(Declaration operation, String dependency) {
+        List<LocatedDeclaration> named = byName.get(dependency);
         if (named == null) {
-            return "dependsOn = \"" + first + "\" is not the name of an annotated operation; known operations: " + String.join(", ", byName.keySet()) + ". To refer to the id of another operation, write a SpEL expression over the arguments.";
+            return "dependsOn = \"" + dependency + "\" is not the name of an annotated operation; known operations: " + String.join(", ", byName.keySet()) + ". To refer to the id of another operation, write a SpEL expression over the arguments.";
         }
         if (operation.hasId()
                 && named.stream().anyMatch(each -> each.operation().hasId())) {
             return null;
         }
-        return "dependsOn = \"" + first + "\" refers to the operation with that name and the same id, but " + (operation.hasId() ? "that operation has no id" : "this operation has no id") + ". Give both an id, such as id = \"#order.id\".";
+        return "dependsOn = \"" + dependency + "\" refers to the operation with that name and the same id, but " + (operation.hasId() ? "that operation has no id" : "this operation has no id") + ". Give both an id, such as id = \"#order.id\".";
     }
 
     /** Searches depth-first. There are few names, so the recursion cannot overflow the stack. */
-    private void search(String name, List<String> path, Set<String> done, List<String> problems) {
-        List<Declared> named = byName.get(name);
+    private void findCycles(String name, List<String> path, Set<String> visited, List<String> problems) {
+        List<LocatedDeclaration> named = byName.get(name);
         int start = path.indexOf(name);
         if (start >= 0 && named != null) {
-            String circle = String.join(" -> ", path.subList(start, path.size())) + " -> " + name;
-            problems.add(named.get(0).place() + ": the operation depends on itself: " + circle + ". Remove one of these from dependsOn.");
+            String cycle = String.join(" -> ", path.subList(start, path.size())) + " -> " + name;
+            problems.add(named.get(0).location() + ": the operation depends on itself: " + cycle + ". Remove one of these from dependsOn.");
             return;
         }
-        if (named == null || done.contains(name)) {
+        if (named == null || visited.contains(name)) {
             return;
         }
         path.add(name);
@@ -80,8 +80,8 @@ final class OperationGraph {
                 .flatMap(each -> each.operation().dependsOn().stream())
                 .distinct()
                 .sorted()
-                .forEach(first -> search(first, path, done, problems));
+                .forEach(dependency -> findCycles(dependency, path, visited, problems));
         path.remove(path.size() - 1);
-        done.add(name);
+        visited.add(name);
     }
 }

@@ -21,7 +21,7 @@ import org.springframework.util.function.SingletonSupplier;
  *
  * @param method the method of the target class
  * @param id the expression for the second part of the id, or null if the executor generates the id
- * @param firstById expressions for the ids of the operations that this one depends on
+ * @param dependencyIdExpressions expressions for the ids of the operations that this one depends on
  * @param rollback the rollback method, or null if there is none
  * @param durable null if the operation is not durable
  * @param options the annotation's options merged with the executor's defaults; resolved on the first call
@@ -32,7 +32,7 @@ record OperationMethod(
         OperationGraph.Declaration declared,
         @Nullable CallExpression id,
         @Nullable CallExpression key,
-        List<CallExpression> firstById,
+        List<CallExpression> dependencyIdExpressions,
         @Nullable RollbackMethod rollback,
         @Nullable DurableMethod durable,
         Supplier<OperationOptions> options,
@@ -50,12 +50,12 @@ record OperationMethod(
     /**
      * Applies the settings of the annotations to the operation for this call.
      *
-     * @param inContext adds the caller's context to a publisher returned by the rollback
+     * @param contextDecorator adds the caller's context to a publisher returned by the rollback
      */
     <T extends @Nullable Object> Operation<T> describe(
-            Operation<T> bare, ProxyMethodInvocation call, UnaryOperator<Object> inContext) {
+            Operation<T> baseOperation, ProxyMethodInvocation call, UnaryOperator<Object> contextDecorator) {
         String value = id == null ? null : id.text(call);
-        Operation<T> operation = bare.withOptions(byDefault -> options.get()).dependsOn(dependencies(value, call));
+        Operation<T> operation = baseOperation.withOptions(defaults -> options.get()).dependsOn(dependencies(value, call));
         if (value != null) {
             operation = operation.withId(name() + SEPARATOR + value);
         }
@@ -70,30 +70,30 @@ record OperationMethod(
         }
         if (rollback != null) {
             operation = operation.withRollback(context ->
-                    rollback.undo(RollbackMethod.Receiver.of(call), call.getArguments(), context, inContext));
+                    rollback.undo(RollbackMethod.Receiver.of(call), call.getArguments(), context, contextDecorator));
         }
         return operation;
     }
 
     /** Whether the operation starts without waiting when it is nested in another operation. */
-    boolean beginsAtOnce() {
+    boolean startsImmediately() {
         return key == null
                 && lock == null
                 && durable == null
                 && declared.dependsOn().isEmpty()
-                && firstById.isEmpty();
+                && dependencyIdExpressions.isEmpty();
     }
 
     private List<Dependency> dependencies(@Nullable String value, ProxyMethodInvocation call) {
-        if (declared.dependsOn().isEmpty() && firstById.isEmpty()) {
+        if (declared.dependsOn().isEmpty() && dependencyIdExpressions.isEmpty()) {
             return List.of();
         }
         List<Dependency> all = new ArrayList<>();
         if (value != null) {
-            declared.dependsOn().forEach(first -> all.add(Dependency.onSuccessOf(first + SEPARATOR + value)));
+            declared.dependsOn().forEach(dependency -> all.add(Dependency.onSuccessOf(dependency + SEPARATOR + value)));
         }
-        firstById.forEach(
-                expression -> expression.texts(call).forEach(first -> all.add(Dependency.onSuccessOf(first))));
+        dependencyIdExpressions.forEach(
+                expression -> expression.texts(call).forEach(dependency -> all.add(Dependency.onSuccessOf(dependency))));
         return all;
     }
 
@@ -117,19 +117,19 @@ record OperationMethod(
         if (hasId && name.contains(SEPARATOR)) {
             problems.add("the name \"" + name + "\" must not contain a colon, which separates the name from the value in an id." + " Remove the colon, or remove the id attribute.");
         }
-        List<String> firstByName = new ArrayList<>();
-        List<CallExpression> firstById = new ArrayList<>();
+        List<String> dependencyNames = new ArrayList<>();
+        List<CallExpression> dependencyIdExpressions = new ArrayList<>();
         for (String entry : annotation.dependsOn()) {
             if (entry.contains("#")) {
                 Optional.ofNullable(CallExpression.read("dependsOn", owner, entry, attributes))
-                        .ifPresent(firstById::add);
+                        .ifPresent(dependencyIdExpressions::add);
                 continue;
             }
-            int before = problems.size();
-            String first = attributes.text("dependsOn", entry);
-            if (!first.isBlank()) {
-                firstByName.add(first);
-            } else if (problems.size() == before) {
+            int problemCount = problems.size();
+            String dependency = attributes.text("dependsOn", entry);
+            if (!dependency.isBlank()) {
+                dependencyNames.add(dependency);
+            } else if (problems.size() == problemCount) {
                 problems.add("dependsOn has a blank entry. Remove it.");
             }
         }
@@ -143,12 +143,12 @@ record OperationMethod(
         }
         Supplier<OperationOptions> options = SingletonSupplier.of(() -> {
             OperationOptions all = settings.apply(executor.get().defaultOptions());
-            return result == ReturnType.FLUX ? onceOnly(all) : all;
+            return result == ReturnType.FLUX ? withoutRetriesOrJoin(all) : all;
         });
         DurableMethod durable = durableMethods.read(annotation, name, rollback, lock, attributes);
-        var declared = new OperationGraph.Declaration(name, hasId, firstByName);
+        var declared = new OperationGraph.Declaration(name, hasId, dependencyNames);
         return new OperationMethod(
-                method, declared, id, key, firstById, rollback, durable, options, result, lock, executor);
+                method, declared, id, key, dependencyIdExpressions, rollback, durable, options, result, lock, executor);
     }
 
     private static String name(AtomicOperation annotation, AnnotationAttributes attributes) {
@@ -178,8 +178,8 @@ record OperationMethod(
      * Disables retries and joining for a Flux even if the executor's defaults enable them, because emitted values
      * cannot be retracted.
      */
-    private static OperationOptions onceOnly(OperationOptions options) {
-        OperationOptions once = options.withRetries(0, options.retryBackoff());
-        return once.whenDuplicate() == WhenDuplicate.JOIN ? once.withWhenDuplicate(WhenDuplicate.REJECT) : once;
+    private static OperationOptions withoutRetriesOrJoin(OperationOptions options) {
+        OperationOptions withoutRetries = options.withRetries(0, options.retryBackoff());
+        return withoutRetries.whenDuplicate() == WhenDuplicate.JOIN ? withoutRetries.withWhenDuplicate(WhenDuplicate.REJECT) : withoutRetries;
     }
 }

@@ -21,7 +21,7 @@ final class OuterTransaction {
 
     private final Map<Resource, Lease> enclosing;
     private final @Nullable KeptLeases kept;
-    private final CompletableFuture<@Nullable Void> end = new CompletableFuture<>();
+    private final CompletableFuture<@Nullable Void> completion = new CompletableFuture<>();
 
     OuterTransaction(ContextView context) {
         this.enclosing = LeaseContext.held(context);
@@ -32,8 +32,8 @@ final class OuterTransaction {
      * Waits for the transaction's earlier calls on the same resources. Completes with the leases that this call may
      * re-enter, and never fails.
      */
-    CompletableFuture<Map<Resource, Lease>> enter(Supplier<LockSet> wanted) {
-        return kept == null ? CompletableFuture.completedFuture(enclosing) : kept.enter(wanted.get(), enclosing, end);
+    CompletableFuture<Map<Resource, Lease>> enter(Supplier<LockSet> requestedLocks) {
+        return kept == null ? CompletableFuture.completedFuture(enclosing) : kept.enter(requestedLocks.get(), enclosing, completion);
     }
 
     /** Makes the transaction check the lease before it commits and hold the lock until it completes. */
@@ -48,6 +48,6 @@ final class OuterTransaction {
      * next call may be configured not to wait.
      */
     void leave() {
-        end.complete(null);
+        completion.complete(null);
     }
 }

@@ -10,15 +10,15 @@ import java.util.Objects;
  * other method's limit.
  */
 final class PermitsByName {
-    private record Use(String place, int permits) {}
+    private record Use(String location, int permits) {}
 
     private final Map<String, Use> firstUses = new HashMap<>();
 
-    void check(String name, int permits, String place, List<String> problems) {
-        Use first = firstUses.putIfAbsent(name, new Use(place, permits));
+    void check(String name, int permits, String location, List<String> problems) {
+        Use first = firstUses.putIfAbsent(name, new Use(location, permits));
         if (first != null && first.permits() != permits) {
             problems.add("the lock \"" + name + "\" has permits = " + permits + " here, but permits = "
-                    + first.permits() + " on " + first.place()
+                    + first.permits() + " on " + first.location()
                     + ". All uses of a name must have the same number. Change one of them, or set coordination.locks.names["
                     + name + "].permits.");
         }

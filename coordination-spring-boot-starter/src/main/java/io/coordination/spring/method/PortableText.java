@@ -84,18 +84,18 @@ final class PortableText {
         if (value instanceof InetAddress address) {
             return address.getHostAddress();
         }
-        return value instanceof Record ? ofRecord(value) : null;
+        return value instanceof Record ? formatRecord(value) : null;
     }
 
     /** Returns null if all components are already stable, or if the record overrides {@code toString}. */
-    private @Nullable String ofRecord(Object value) {
+    private @Nullable String formatRecord(Object value) {
         String name = value.getClass().getSimpleName();
         StringJoiner generated = new StringJoiner(", ", name + "[", "]");
         StringJoiner exact = new StringJoiner(", ", name + "[", "]");
         for (Field component : COMPONENTS.get(value.getClass())) {
-            Object part = ReflectionUtils.getField(component, value);
-            generated.add(component.getName() + "=" + part);
-            exact.add(component.getName() + "=" + ofPart(part));
+            Object componentValue = ReflectionUtils.getField(component, value);
+            generated.add(component.getName() + "=" + componentValue);
+            exact.add(component.getName() + "=" + formatComponent(componentValue));
         }
         return generated.toString().equals(value.toString())
                         && !exact.toString().equals(generated.toString())
@@ -104,23 +104,23 @@ final class PortableText {
     }
 
     /** Formats a record component like {@code toString}, but uses the stable form for the values it contains. */
-    private String ofPart(@Nullable Object part) {
-        if (part instanceof Set<?> set && !(part instanceof SortedSet)) {
+    private String formatComponent(@Nullable Object componentValue) {
+        if (componentValue instanceof Set<?> set && !(componentValue instanceof SortedSet)) {
             // The iteration order of Set.of(...) differs between JVMs
-            return set.stream().map(this::ofPart).sorted().toList().toString();
+            return set.stream().map(this::formatComponent).sorted().toList().toString();
         }
-        String plain = String.valueOf(part);
-        if (part instanceof Collection<?> elements && plain.equals(new ArrayList<>(elements).toString())) {
-            return elements.stream().map(this::ofPart).toList().toString();
+        String plain = String.valueOf(componentValue);
+        if (componentValue instanceof Collection<?> elements && plain.equals(new ArrayList<>(elements).toString())) {
+            return elements.stream().map(this::formatComponent).toList().toString();
         }
-        if (part instanceof Map<?, ?> map && plain.equals(new LinkedHashMap<>(map).toString())) {
+        if (componentValue instanceof Map<?, ?> map && plain.equals(new LinkedHashMap<>(map).toString())) {
             return map.entrySet().stream()
-                    .map(entry -> ofPart(entry.getKey()) + "=" + ofPart(entry.getValue()))
+                    .map(entry -> formatComponent(entry.getKey()) + "=" + formatComponent(entry.getValue()))
                     .collect(Collectors.joining(", ", "{", "}"));
         }
-        if (part instanceof Optional<?> optional) {
-            return optional.map(this::ofPart).toString();
+        if (componentValue instanceof Optional<?> optional) {
+            return optional.map(this::formatComponent).toString();
         }
-        return Objects.requireNonNullElse(text(part), plain);
+        return Objects.requireNonNullElse(text(componentValue), plain);
     }
 }

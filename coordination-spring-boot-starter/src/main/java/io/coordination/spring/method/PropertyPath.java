@@ -30,13 +30,13 @@ final class PropertyPath {
      *
      * @param owner the type on which the member is looked up, which may inherit it
      */
-    record Read(Class<?> owner, Member member) {}
+    record ReflectiveRead(Class<?> owner, Member member) {}
 
-    private final List<Read> reads;
+    private final List<ReflectiveRead> reads;
     private ResolvableType type;
 
     /** @param reads collects the member read by each step */
-    PropertyPath(ResolvableType start, List<Read> reads) {
+    PropertyPath(ResolvableType start, List<ReflectiveRead> reads) {
         this.type = start;
         this.reads = reads;
     }
@@ -45,16 +45,16 @@ final class PropertyPath {
     @Nullable
     String follow(SpelNode step) {
         Class<?> owner = type.resolve();
-        ResolvableType before = type;
+        ResolvableType previousType = type;
         type = ResolvableType.NONE;
         if (owner == null || !isFullyKnown(owner)) {
             return null;
         }
         if (step instanceof PropertyOrFieldReference property) {
-            return property(owner, before, property.getName());
+            return property(owner, previousType, property.getName());
         }
         if (step instanceof MethodReference call) {
-            return method(owner, before, call);
+            return method(owner, previousType, call);
         }
         return null;
     }
@@ -72,13 +72,13 @@ final class PropertyPath {
     private @Nullable String property(Class<?> owner, ResolvableType ownerType, String name) {
         Method getter = getter(owner, name);
         if (getter != null) {
-            reads.add(new Read(owner, getter));
-            type = returned(getter, ownerType);
+            reads.add(new ReflectiveRead(owner, getter));
+            type = returnTypeOf(getter, ownerType);
             return null;
         }
         var field = ReflectionUtils.findField(owner, name);
         if (field != null && Modifier.isPublic(field.getModifiers())) {
-            reads.add(new Read(owner, field));
+            reads.add(new ReflectiveRead(owner, field));
             type = ResolvableType.forField(field, ownerType);
             return null;
         }
@@ -117,16 +117,16 @@ final class PropertyPath {
                 .filter(method -> method.getName().equals(call.getName()))
                 .filter(method -> method.isVarArgs() || method.getParameterCount() == call.getChildCount())
                 .toList();
-        candidates.forEach(candidate -> reads.add(new Read(owner, candidate)));
+        candidates.forEach(candidate -> reads.add(new ReflectiveRead(owner, candidate)));
         if (candidates.size() == 1) {
-            type = returned(candidates.get(0), ownerType);
+            type = returnTypeOf(candidates.get(0), ownerType);
         }
         return candidates.isEmpty()
                 ? "calls the unknown method " + call.getName() + " of " + owner.getSimpleName()
                 : null;
     }
 
-    private static ResolvableType returned(Method method, ResolvableType ownerType) {
+    private static ResolvableType returnTypeOf(Method method, ResolvableType ownerType) {
         return ResolvableType.forMethodReturnType(method, ownerType.toClass());
     }
 }

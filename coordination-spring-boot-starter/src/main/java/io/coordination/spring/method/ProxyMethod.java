@@ -20,7 +20,7 @@ final class ProxyMethod {
      * Whether a class was generated at runtime to implement interfaces, such as a client proxy or a lambda. Only its
      * interfaces have annotations and names that are the same on all instances.
      */
-    static boolean isForInterfaces(Class<?> type) {
+    static boolean isGeneratedImplementation(Class<?> type) {
         return Proxy.isProxyClass(type) || ClassUtils.isLambdaClass(type);
     }
 
@@ -36,7 +36,7 @@ final class ProxyMethod {
         return ofInterfaces(
                 List.of(proxy.getClass().getInterfaces()),
                 method,
-                isForInterfaces(target) ? method.getDeclaringClass() : target);
+                isGeneratedImplementation(target) ? method.getDeclaringClass() : target);
     }
 
     /**

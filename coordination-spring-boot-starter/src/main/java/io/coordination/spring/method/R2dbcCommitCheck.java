@@ -57,7 +57,7 @@ final class R2dbcCommitCheck implements BeanPostProcessor {
         @Override
         public Mono<? extends Connection> create() {
             return Mono.deferContextual(context -> {
-                List<Lease> leases = leasesAround(context);
+                List<Lease> leases = enclosingLeases(context);
                 return leases.isEmpty()
                         ? super.create()
                         : super.create().map(connection -> new CheckedCommit(connection, leases, context).proxy());
@@ -65,7 +65,7 @@ final class R2dbcCommitCheck implements BeanPostProcessor {
         }
 
         /** Includes a lease that the application has put into the context itself. */
-        private static List<Lease> leasesAround(ContextView context) {
+        private static List<Lease> enclosingLeases(ContextView context) {
             List<Lease> leases = new ArrayList<>(LeaseContext.held(context).values());
             context.<Lease>getOrEmpty(Lease.class).ifPresent(leases::add);
             KeptLeases kept = KeptLeases.of(context);

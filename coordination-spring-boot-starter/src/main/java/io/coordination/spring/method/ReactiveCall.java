@@ -36,7 +36,7 @@ record ReactiveCall(LockedMethod method) implements MethodCall {
                 .doFinally(signal -> lease.end());
     }
 
-    private Flux<Object> body(ProxyMethodInvocation call, Lease lease, Context inside) {
+    private Flux<Object> body(ProxyMethodInvocation call, Lease lease, Context lockedContext) {
         Flux<Object> body = Flux.from(Publishers.ofCall(call));
         if (method.endsWhenLost()) {
             // Complete instead of failing, because takeUntilOther cancels the body only on completion
@@ -44,12 +44,12 @@ record ReactiveCall(LockedMethod method) implements MethodCall {
         }
         // Check before the release, because Reactor wraps failures during cleanup
         return body.doOnComplete(() -> LostLease.throwIfLost(lease))
-                .doOnError(failure -> noteLoss(lease, failure))
-                .doOnCancel(() -> LeaseContext.cancel(inside))
-                .contextWrite(inside);
+                .doOnError(failure -> addLossAsSuppressed(lease, failure))
+                .doOnCancel(() -> LeaseContext.cancel(lockedContext))
+                .contextWrite(lockedContext);
     }
 
-    private static void noteLoss(Lease lease, Throwable failure) {
+    private static void addLossAsSuppressed(Lease lease, Throwable failure) {
         LeaseLostException lost = LostLease.exceptionOf(lease);
         if (lost != null && !(failure instanceof LeaseLostException)) {
             failure.addSuppressed(lost);

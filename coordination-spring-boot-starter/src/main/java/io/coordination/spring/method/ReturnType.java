@@ -83,10 +83,10 @@ enum ReturnType {
     }
 
     /** Returns the reason why the method's completion cannot be tracked through its result, or null if it can. */
-    static @Nullable String objectionTo(Method method) {
+    static @Nullable String findProblem(Method method) {
         Class<?> type = Signatures.returnType(method);
         if (Signatures.isCoroutine(method)) {
-            return objectionToCoroutine(type);
+            return findCoroutineProblem(type);
         }
         if (type == CompletionStage.class || type == CompletableFuture.class) {
             return null;
@@ -100,8 +100,8 @@ enum ReturnType {
         return null;
     }
 
-    private static @Nullable String objectionToCoroutine(Class<?> type) {
-        String missing = Signatures.objectionToCoroutines();
+    private static @Nullable String findCoroutineProblem(Class<?> type) {
+        String missing = Signatures.findCoroutineSupportProblem();
         if (missing != null || Signatures.isFlow(type)) {
             return missing;
         }

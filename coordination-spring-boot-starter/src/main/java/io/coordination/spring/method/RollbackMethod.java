@@ -41,13 +41,13 @@ record RollbackMethod(Method method, int arguments, boolean takesCause) {
     }
 
     /** Calls the method, and waits for the stage or the publisher that it returns. */
-    void undo(Receiver receiver, @Nullable Object[] values, RollbackContext context, UnaryOperator<Object> inContext)
+    void undo(Receiver receiver, @Nullable Object[] values, RollbackContext context, UnaryOperator<Object> contextDecorator)
             throws Exception {
-        Object end = call(receiver, values, context);
-        if (end != null && ReturnType.REACTIVE) {
-            end = Publishers.toStage(inContext.apply(end));
+        Object result = call(receiver, values, context);
+        if (result != null && ReturnType.REACTIVE) {
+            result = Publishers.toStage(contextDecorator.apply(result));
         }
-        if (end instanceof CompletionStage<?> stage) {
+        if (result instanceof CompletionStage<?> stage) {
             try {
                 Object unused = stage.toCompletableFuture().get();
             } catch (ExecutionException failed) {
@@ -58,17 +58,17 @@ record RollbackMethod(Method method, int arguments, boolean takesCause) {
 
     private @Nullable Object call(Receiver receiver, @Nullable Object[] values, RollbackContext context)
             throws Exception {
-        @Nullable Object[] given = Arrays.copyOf(values, Signatures.parameterCount(method));
-        if (given.length > arguments) {
-            given[arguments] = takesCause ? context.cause() : context;
+        @Nullable Object[] rollbackArguments = Arrays.copyOf(values, Signatures.parameterCount(method));
+        if (rollbackArguments.length > arguments) {
+            rollbackArguments[arguments] = takesCause ? context.cause() : context;
         }
         Object proxy = receiver.proxy();
-        Method ofProxy = ProxyMethod.of(proxy, method);
-        Object target = ofProxy != null ? proxy : ProxyMethod.innermost(receiver.target());
-        Method callable = ofProxy != null ? ofProxy : method;
+        Method proxyMethod = ProxyMethod.of(proxy, method);
+        Object target = proxyMethod != null ? proxy : ProxyMethod.innermost(receiver.target());
+        Method callable = proxyMethod != null ? proxyMethod : method;
         return Signatures.isCoroutine(method)
-                ? BlockingCoroutine.onSubscription(target, callable, given, context.lease())
-                : ProxyMethod.call(target, callable, given);
+                ? BlockingCoroutine.onSubscription(target, callable, rollbackArguments, context.lease())
+                : ProxyMethod.call(target, callable, rollbackArguments);
     }
 
     /** Finds an operation's rollback method by name. */
@@ -77,39 +77,39 @@ record RollbackMethod(Method method, int arguments, boolean takesCause) {
         /** Returns the only matching method. Otherwise, adds a problem to {@code problems} and returns null. */
         @Nullable
         RollbackMethod find(List<String> problems) {
-            List<Method> named = named();
-            List<RollbackMethod> fitting =
-                    named.stream().map(this::fit).filter(Objects::nonNull).toList();
-            String objection = objection(named, fitting);
-            if (objection != null) {
-                problems.add("rollback = \"" + name + "\" " + objection);
+            List<Method> candidates = candidates();
+            List<RollbackMethod> matching =
+                    candidates.stream().map(this::match).filter(Objects::nonNull).toList();
+            String problem = problem(candidates, matching);
+            if (problem != null) {
+                problems.add("rollback = \"" + name + "\" " + problem);
                 return null;
             }
-            RollbackMethod found = fitting.get(0);
+            RollbackMethod found = matching.get(0);
             ReflectionUtils.makeAccessible(found.method());
             return found;
         }
 
-        private @Nullable String objection(List<Method> named, List<RollbackMethod> fitting) {
-            if (named.isEmpty()) {
-                return "was not found: " + ClassUtils.getUserClass(targetClass).getSimpleName() + " has no other method of that name. Add one that takes " + whatFits() + ".";
+        private @Nullable String problem(List<Method> candidates, List<RollbackMethod> matching) {
+            if (candidates.isEmpty()) {
+                return "was not found: " + ClassUtils.getUserClass(targetClass).getSimpleName() + " has no other method of that name. Add one that takes " + supportedSignatures() + ".";
             }
-            if (fitting.isEmpty()) {
-                return "has incompatible parameters: " + inWords(named.stream()) + ". It may take " + whatFits() + ".";
+            if (matching.isEmpty()) {
+                return "has incompatible parameters: " + describe(candidates.stream()) + ". It may take " + supportedSignatures() + ".";
             }
-            if (fitting.size() > 1) {
-                return "is ambiguous: " + inWords(fitting.stream().map(RollbackMethod::method)) + " all match. Give the intended method a unique name.";
+            if (matching.size() > 1) {
+                return "is ambiguous: " + describe(matching.stream().map(RollbackMethod::method)) + " all match. Give the intended method a unique name.";
             }
-            Method method = fitting.get(0).method();
+            Method method = matching.get(0).method();
             if (Modifier.isStatic(method.getModifiers())) {
                 return "is static. Make it an instance method.";
             }
-            String unfollowed = ReturnType.objectionTo(method);
-            return unfollowed == null ? null : "has an unsupported return type: " + unfollowed + ", or nothing.";
+            String returnTypeProblem = ReturnType.findProblem(method);
+            return returnTypeProblem == null ? null : "has an unsupported return type: " + returnTypeProblem + ", or nothing.";
         }
 
         /** Returns all methods with this name, including inherited ones, except the operation itself. */
-        List<Method> named() {
+        List<Method> candidates() {
             return Arrays.stream(ReflectionUtils.getUniqueDeclaredMethods(ClassUtils.getUserClass(targetClass)))
                     .filter(method -> Signatures.hasName(method, name))
                     .filter(method -> !method.isBridge() && !method.isSynthetic())
@@ -127,20 +127,20 @@ record RollbackMethod(Method method, int arguments, boolean takesCause) {
         }
 
         /** Returns null if the method's parameters do not match. */
-        private @Nullable RollbackMethod fit(Method method) {
+        private @Nullable RollbackMethod match(Method method) {
             List<Class<?>> types = parameters(method);
             int count = Signatures.parameterCount(operation);
             if (types.size() >= count && takesArguments(types)) {
                 List<Class<?>> rest = types.subList(count, types.size());
                 boolean takesCause = rest.equals(List.of(Throwable.class));
-                if (takesCause || isAtMostContext(rest)) {
+                if (takesCause || isEmptyOrContext(rest)) {
                     return new RollbackMethod(method, count, takesCause);
                 }
             }
-            return isAtMostContext(types) ? new RollbackMethod(method, 0, false) : null;
+            return isEmptyOrContext(types) ? new RollbackMethod(method, 0, false) : null;
         }
 
-        private static boolean isAtMostContext(List<Class<?>> types) {
+        private static boolean isEmptyOrContext(List<Class<?>> types) {
             return types.isEmpty() || types.equals(List.of(RollbackContext.class));
         }
 
@@ -150,7 +150,7 @@ record RollbackMethod(Method method, int arguments, boolean takesCause) {
                     .allMatch(i -> ClassUtils.isAssignable(types.get(i), arguments.get(i)));
         }
 
-        private String whatFits() {
+        private String supportedSignatures() {
             List<Class<?>> arguments = parameters(operation);
             String context = RollbackContext.class.getSimpleName();
             if (arguments.isEmpty()) {
@@ -161,8 +161,8 @@ record RollbackMethod(Method method, int arguments, boolean takesCause) {
                     + ") or nothing";
         }
 
-        private String inWords(Stream<Method> methods) {
-            return methods.map(MethodNames::inWords).sorted().collect(Collectors.joining(", "));
+        private String describe(Stream<Method> methods) {
+            return methods.map(MethodNames::describe).sorted().collect(Collectors.joining(", "));
         }
     }
 }

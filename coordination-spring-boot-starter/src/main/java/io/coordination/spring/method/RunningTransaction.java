@@ -14,15 +14,15 @@ interface RunningTransaction {
      *
      * @return false if there is no transaction
      */
-    boolean keeps(Lease lease);
+    boolean adopt(Lease lease);
 
     /**
      * If there is a transaction, gives it a second handle on the same grant. The lock is released when both handles are
      * closed.
      */
-    default void keepsToo(Lease lease) {
+    default void adoptSecondHandle(Lease lease) {
         Lease second = lease.reenter();
-        if (!keeps(second)) {
+        if (!adopt(second)) {
             second.close();
         }
     }

@@ -42,7 +42,7 @@ final class Signatures {
     }
 
     /** Returns the reason why coroutines are not supported, or null if they are. */
-    static @Nullable String objectionToCoroutines() {
+    static @Nullable String findCoroutineSupportProblem() {
         return HAS_COROUTINES
                 ? null
                 : "coroutines need two libraries. Add org.jetbrains.kotlinx:kotlinx-coroutines-reactor and org.jetbrains.kotlin:kotlin-reflect";
@@ -61,7 +61,7 @@ final class Signatures {
             return method.getGenericReturnType();
         }
         Type continuation = method.getGenericParameterTypes()[parameterCount(method)];
-        Type result = continuation instanceof ParameterizedType of ? of.getActualTypeArguments()[0] : Object.class;
+        Type result = continuation instanceof ParameterizedType parameterized ? parameterized.getActualTypeArguments()[0] : Object.class;
         if (result instanceof WildcardType wildcard) {
             result = wildcard.getLowerBounds().length > 0 ? wildcard.getLowerBounds()[0] : Object.class;
         }

@@ -23,18 +23,18 @@ final class SubscriptionLease {
      * Acquires the lease on subscription. Re-enters the resources that enclosing publishers or an outer transaction
      * hold. An outer transaction also retains this lease.
      */
-    Mono<Lease> acquire(LockSet wanted, DistributedLockManager locks, ContextView context) {
+    Mono<Lease> acquire(LockSet requestedLocks, DistributedLockManager locks, ContextView context) {
         OuterTransaction outer = new OuterTransaction(context);
         transaction = outer;
-        return Mono.fromFuture(() -> outer.enter(() -> wanted), true)
-                .flatMap(held -> request(wanted, locks, held))
+        return Mono.fromFuture(() -> outer.enter(() -> requestedLocks), true)
+                .flatMap(held -> request(requestedLocks, locks, held))
                 .doOnNext(outer::keep)
                 .doOnError(failure -> outer.leave());
     }
 
-    private Mono<Lease> request(LockSet wanted, DistributedLockManager locks, Map<Resource, Lease> held) {
+    private Mono<Lease> request(LockSet requestedLocks, DistributedLockManager locks, Map<Resource, Lease> held) {
         return Mono.create(sink -> {
-            CompletableFuture<Lease> pending = LockSets.acquireAsync(locks, wanted, held);
+            CompletableFuture<Lease> pending = LockSets.acquireAsync(locks, requestedLocks, held);
             sink.onCancel(() -> pending.cancel(false));
             CompletableFuture<Lease> unused = pending.whenComplete((lease, failure) -> {
                 if (failure != null) {
@@ -42,14 +42,14 @@ final class SubscriptionLease {
                             failure instanceof CompletionException wrapped && wrapped.getCause() != null
                                     ? wrapped.getCause()
                                     : failure);
-                } else if (take(lease)) {
+                } else if (accept(lease)) {
                     sink.success(lease);
                 }
             });
         });
     }
 
-    private boolean take(Lease lease) {
+    private boolean accept(Lease lease) {
         synchronized (this) {
             if (!hasEnded) {
                 granted = lease;
@@ -63,19 +63,19 @@ final class SubscriptionLease {
     /** Same as {@link #end}, but completes when the store has released the lock or the release has failed. */
     Mono<Void> release() {
         return Mono.defer(() -> {
-            Lease last = markEnded();
-            Mono<Void> released = last == null
+            Lease grantedLease = markEnded();
+            Mono<Void> released = grantedLease == null
                     ? Mono.empty()
-                    : Mono.fromFuture(last.closeAsync(), true).then();
+                    : Mono.fromFuture(grantedLease.closeAsync(), true).then();
             leaveTransaction();
             return released;
         });
     }
 
     void end() {
-        Lease last = markEnded();
-        if (last != null) {
-            last.close();
+        Lease grantedLease = markEnded();
+        if (grantedLease != null) {
+            grantedLease.close();
         }
         leaveTransaction();
     }

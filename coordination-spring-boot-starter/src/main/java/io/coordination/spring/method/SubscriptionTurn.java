@@ -33,18 +33,18 @@ final class SubscriptionTurn {
 
     private final OperationMethod method;
     private final OperationCall call;
-    private final ContextView surroundings;
+    private final ContextView subscriberContext;
     private final OuterTransaction transaction;
     private final CompletableFuture<OperationHandle<@Nullable Object>> submitted = new CompletableFuture<>();
 
     private volatile boolean cancelled;
 
-    /** @param surroundings the subscriber's context */
-    SubscriptionTurn(OperationMethod method, MethodInvocation invocation, ContextView surroundings) {
+    /** @param subscriberContext the subscriber's context */
+    SubscriptionTurn(OperationMethod method, MethodInvocation invocation, ContextView subscriberContext) {
         this.method = method;
         this.call = new OperationCall(method, invocation);
-        this.surroundings = surroundings;
-        this.transaction = new OuterTransaction(surroundings);
+        this.subscriberContext = subscriberContext;
+        this.transaction = new OuterTransaction(subscriberContext);
     }
 
     /** Submits the operation. The sink receives its result, unless the body has already emitted a value to it. */
@@ -62,13 +62,13 @@ final class SubscriptionTurn {
 
     void submit(AsyncOperationBody<@Nullable Object> body) {
         try {
-            Operation<@Nullable Object> bare = Operation.ofAsync(method.name(), context -> {
-                call.begins();
+            Operation<@Nullable Object> baseOperation = Operation.ofAsync(method.name(), context -> {
+                call.markBegun();
                 return body.start(context);
             });
-            Operation<@Nullable Object> operation = method.describe(bare, call.invocation(), this::inSurroundings);
+            Operation<@Nullable Object> operation = method.describe(baseOperation, call.invocation(), this::withSubscriberContext);
             AtomicOperationExecutor executor = method.executor().get();
-            OperationContext outer = surroundings
+            OperationContext outer = subscriberContext
                     .<OperationContext>getOrEmpty(OperationContext.class)
                     .or(executor::current)
                     .orElse(null);
@@ -78,31 +78,31 @@ final class SubscriptionTurn {
             } else {
                 CompletableFuture<Void> unusedEnd = transaction
                         .enter(() -> lock.locksOf(call.invocation()))
-                        .thenAccept(rights -> dispatch(operation, outer, rights));
+                        .thenAccept(reentrantLeases -> dispatch(operation, outer, reentrantLeases));
             }
-        } catch (RuntimeException refused) {
-            fail(refused);
+        } catch (RuntimeException failure) {
+            fail(failure);
         }
     }
 
-    /** @param rights the leases that the operation may re-enter */
+    /** @param reentrantLeases the leases that the operation may re-enter */
     private void dispatch(
-            Operation<@Nullable Object> operation, @Nullable OperationContext outer, Map<Resource, Lease> rights) {
+            Operation<@Nullable Object> operation, @Nullable OperationContext outer, Map<Resource, Lease> reentrantLeases) {
         try {
-            List<Lease> held = heldAround(rights);
+            List<Lease> held = enclosingLeases(reentrantLeases);
             if (cancelled) {
                 transaction.leave();
                 result.complete(null);
             } else if (outer == null && held.isEmpty()) {
-                follow(method.executor().get().submit(operation));
-            } else if (outer != null && method.beginsAtOnce()) {
+                track(method.executor().get().submit(operation));
+            } else if (outer != null && method.startsImmediately()) {
                 startWithin(outer, held, operation);
             } else {
                 // Starting may wait and block the thread
                 Schedulers.boundedElastic().schedule(() -> startWithin(outer, held, operation));
             }
-        } catch (RuntimeException refused) {
-            fail(refused);
+        } catch (RuntimeException failure) {
+            fail(failure);
         }
     }
 
@@ -117,7 +117,7 @@ final class SubscriptionTurn {
      * Completes when the operation has succeeded or its rollback has finished. The result of a canceled operation is
      * available earlier. Never fails.
      */
-    CompletableFuture<?> succeededOrUndone() {
+    CompletableFuture<?> whenSucceededOrRolledBack() {
         return result.thenApply(value -> true)
                 .exceptionallyCompose(failure ->
                         submitted.thenCompose(OperationHandle::settled).handle((report, failed) -> false));
@@ -133,13 +133,13 @@ final class SubscriptionTurn {
      * lease.
      */
     Context within(Context context, OperationContext operation) {
-        Context inside = context.put(OperationContext.class, operation);
+        Context operationContext = context.put(OperationContext.class, operation);
         Lease lease = method.lock() == null ? null : operation.lease().orElse(null);
         if (lease == null) {
-            return inside;
+            return operationContext;
         }
         transaction.keep(lease);
-        Context locked = LeaseContext.with(inside, lease);
+        Context locked = LeaseContext.with(operationContext, lease);
         operation.onCancel(() -> LeaseContext.cancel(locked));
         return locked;
     }
@@ -151,7 +151,7 @@ final class SubscriptionTurn {
     }
 
     /** Returns the held leases that cover resources of this call. */
-    private List<Lease> heldAround(Map<Resource, Lease> held) {
+    private List<Lease> enclosingLeases(Map<Resource, Lease> held) {
         LockedMethod lock = method.lock();
         return lock == null || held.isEmpty()
                 ? List.of()
@@ -164,12 +164,12 @@ final class SubscriptionTurn {
     private void startWithin(
             @Nullable OperationContext outer, List<Lease> held, Operation<@Nullable Object> operation) {
         try {
-            follow(startUnder(held, outer, operation));
+            track(startUnder(held, outer, operation));
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             fail(interrupted);
-        } catch (RuntimeException refused) {
-            fail(refused);
+        } catch (RuntimeException failure) {
+            fail(failure);
         }
     }
 
@@ -201,15 +201,15 @@ final class SubscriptionTurn {
         }
         try {
             return outer.start(operation);
-        } catch (CancellationException ending) {
-            throw ending;
-        } catch (IllegalStateException left) {
+        } catch (CancellationException cancellation) {
+            throw cancellation;
+        } catch (IllegalStateException turnEnded) {
             // The context has outlived its turn, so it no longer permits nesting
             return executor.submit(operation);
         }
     }
 
-    private void follow(OperationHandle<@Nullable Object> handle) {
+    private void track(OperationHandle<@Nullable Object> handle) {
         submitted.complete(handle);
         CompletableFuture<@Nullable Object> unused = handle.result().whenComplete((value, failure) -> {
             transaction.leave();
@@ -230,7 +230,7 @@ final class SubscriptionTurn {
         }
     }
 
-    private Object inSurroundings(Object returned) {
-        return returned instanceof Publisher<?> rollback ? Mono.when(rollback).contextWrite(surroundings) : returned;
+    private Object withSubscriberContext(Object returned) {
+        return returned instanceof Publisher<?> rollback ? Mono.when(rollback).contextWrite(subscriberContext) : returned;
     }
 }

@@ -14,14 +14,14 @@ final class ThreadBoundTransaction implements RunningTransaction {
     private static final Logger log = LoggerFactory.getLogger("io.coordination.lock");
 
     @Override
-    public boolean keeps(Lease lease) {
+    public boolean adopt(Lease lease) {
         if (!TransactionSynchronizationManager.isSynchronizationActive()
                 || !TransactionSynchronizationManager.isActualTransactionActive()) {
             return false;
         }
         LeaseFrame frame = enter(lease);
         TransactionSynchronizationManager.registerSynchronization(
-                new Release(lease, frame, TransactionLeases.joinedBy(lease)));
+                new ReleaseSynchronization(lease, frame, TransactionLeases.register(lease)));
         log.debug(
                 "The lock {} was acquired inside the transaction {} and is held until that transaction" + " completes",
                 lease.resource(),
@@ -38,7 +38,7 @@ final class ThreadBoundTransaction implements RunningTransaction {
         }
     }
 
-    private record Release(Lease lease, LeaseFrame frame, TransactionLeases all) implements TransactionSynchronization {
+    private record ReleaseSynchronization(Lease lease, LeaseFrame frame, TransactionLeases transactionLeases) implements TransactionSynchronization {
 
         @Override
         public void beforeCommit(boolean readOnly) {
@@ -54,7 +54,7 @@ final class ThreadBoundTransaction implements RunningTransaction {
                     log.warn("The lease was lost while its transaction was being committed", lost);
                 }
             } finally {
-                all.close(lease);
+                transactionLeases.close(lease);
             }
         }
     }

@@ -13,27 +13,27 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 final class TransactionLeases implements TransactionSynchronization {
 
     private final List<Lease> leases = new ArrayList<>();
-    private int closed;
+    private int closedCount;
 
     private TransactionLeases() {}
 
     /** Adds a lease to the calling thread's transaction. */
-    static TransactionLeases joinedBy(Lease lease) {
-        TransactionLeases all =
+    static TransactionLeases register(Lease lease) {
+        TransactionLeases transactionLeases =
                 (TransactionLeases) TransactionSynchronizationManager.getResource(TransactionLeases.class);
-        if (all == null) {
-            all = new TransactionLeases();
-            all.resume();
-            TransactionSynchronizationManager.registerSynchronization(all);
+        if (transactionLeases == null) {
+            transactionLeases = new TransactionLeases();
+            transactionLeases.resume();
+            TransactionSynchronizationManager.registerSynchronization(transactionLeases);
         }
-        all.leases.add(lease);
-        return all;
+        transactionLeases.leases.add(lease);
+        return transactionLeases;
     }
 
     /** Closes a lease. After the last lease, waits until the store has released all of them or a release has failed. */
     void close(Lease lease) {
         lease.close();
-        if (++closed == leases.size()) {
+        if (++closedCount == leases.size()) {
             for (Lease each : leases) {
                 if (!each.closeAndWait()) {
                     return;

@@ -20,25 +20,25 @@ final class ValidationFirst implements BeanPostProcessor {
     public Object postProcessAfterInitialization(Object bean, String beanName) {
         if (bean instanceof Advised advised && !advised.isFrozen()) {
             List<Advisor> advisors = Arrays.asList(advised.getAdvisors());
-            int ours = position(AnnotatedMethodAdvisor.class::isInstance, advisors);
-            int validation = position(ValidationFirst::validates, advisors);
-            if (ours >= 0 && ours < validation) {
+            int lockAdvice = indexOf(AnnotatedMethodAdvisor.class::isInstance, advisors);
+            int validation = indexOf(ValidationFirst::validates, advisors);
+            if (lockAdvice >= 0 && lockAdvice < validation) {
                 advised.removeAdvisor(validation);
-                advised.addAdvisor(ours, advisors.get(validation));
+                advised.addAdvisor(lockAdvice, advisors.get(validation));
             }
         }
         return bean;
     }
 
     private static boolean validates(Advisor advisor) {
-        return advisor instanceof DefaultPointcutAdvisor plain
-                && plain.getAdvice() instanceof MethodValidationInterceptor;
+        return advisor instanceof DefaultPointcutAdvisor pointcutAdvisor
+                && pointcutAdvisor.getAdvice() instanceof MethodValidationInterceptor;
     }
 
     /** Returns the index of the first matching advisor, or -1 if there is none. */
-    private static int position(Predicate<Advisor> wanted, List<Advisor> advisors) {
+    private static int indexOf(Predicate<Advisor> predicate, List<Advisor> advisors) {
         return IntStream.range(0, advisors.size())
-                .filter(i -> wanted.test(advisors.get(i)))
+                .filter(i -> predicate.test(advisors.get(i)))
                 .findFirst()
                 .orElse(-1);
     }

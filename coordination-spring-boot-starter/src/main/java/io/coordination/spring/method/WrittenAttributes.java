@@ -64,14 +64,14 @@ final class WrittenAttributes extends ClassVisitor {
                 new ClassReader(file).accept(this, ClassReader.SKIP_CODE);
             }
             return names;
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException("The class file of " + type.getName() + " could not be read.", unreadable);
+        } catch (IOException failure) {
+            throw new UncheckedIOException("The class file of " + type.getName() + " could not be read.", failure);
         }
     }
 
     @Override
-    public @Nullable AnnotationVisitor visitAnnotation(String found, boolean visible) {
-        return method == null ? attributesOf(found) : null;
+    public @Nullable AnnotationVisitor visitAnnotation(String annotationDescriptor, boolean visible) {
+        return method == null ? attributesOf(annotationDescriptor) : null;
     }
 
     @Override
@@ -82,14 +82,14 @@ final class WrittenAttributes extends ClassVisitor {
         }
         return new MethodVisitor(api) {
             @Override
-            public @Nullable AnnotationVisitor visitAnnotation(String found, boolean visible) {
-                return attributesOf(found);
+            public @Nullable AnnotationVisitor visitAnnotation(String annotationDescriptor, boolean visible) {
+                return attributesOf(annotationDescriptor);
             }
         };
     }
 
-    private @Nullable AnnotationVisitor attributesOf(String found) {
-        return !found.equals(descriptor)
+    private @Nullable AnnotationVisitor attributesOf(String annotationDescriptor) {
+        return !annotationDescriptor.equals(descriptor)
                 ? null
                 : new AnnotationVisitor(api) {
                     @Override

@@ -36,12 +36,12 @@ public final class BacklogMeters implements SmartLifecycle {
     private final BeanFactory beans;
     private final TimeSource time;
     private final Scheduler scheduler;
-    private final Executor thread = Workers.onDemand("coordination-backlog-meters");
+    private final Executor executor = Workers.onDemand("coordination-backlog-meters");
 
     /** Guards {@link #gauges}, because a query from before a restart of this bean may still be running. */
-    private final ReentrantLock updating = new ReentrantLock();
+    private final ReentrantLock updateLock = new ReentrantLock();
 
-    private final Map<Name, List<Meter>> gauges = new HashMap<>();
+    private final Map<ListenerKey, List<Meter>> gauges = new HashMap<>();
     private volatile Reading latest = new Reading(Map.of(), 0);
     private volatile @Nullable Poller poller;
 
@@ -57,7 +57,7 @@ public final class BacklogMeters implements SmartLifecycle {
         beans.getBeanProvider(DurableListeners.class).ifUnique(listeners -> {
             Poller started = new Poller(listeners, beans.getBean(MeterRegistry.class));
             poller = started;
-            thread.execute(started::poll);
+            executor.execute(started::poll);
         });
     }
 
@@ -73,51 +73,51 @@ public final class BacklogMeters implements SmartLifecycle {
 
     /** Returns the number of stored dead letters of all registered listeners, as of the last query. */
     long deadLetters() {
-        return latest.figures.values().stream().mapToLong(Figures::deadLetters).sum();
+        return latest.stats.values().stream().mapToLong(BacklogStats::deadLetters).sum();
     }
 
     private void update(List<ListenerBacklog> backlogs, MeterRegistry registry) {
-        Map<Name, Figures> figures = new HashMap<>();
+        Map<ListenerKey, BacklogStats> stats = new HashMap<>();
         for (ListenerBacklog backlog : backlogs) {
-            Name name = figures.size() < LimitedNames.MOST ? Name.of(backlog) : Name.OTHER;
-            figures.merge(name, Figures.of(backlog), Figures::plus);
+            ListenerKey name = stats.size() < LimitedNames.MAX_NAMES ? ListenerKey.of(backlog) : ListenerKey.OTHER;
+            stats.merge(name, BacklogStats.of(backlog), BacklogStats::plus);
         }
-        updating.lock();
+        updateLock.lock();
         try {
-            latest = new Reading(figures, time.nanos());
+            latest = new Reading(stats, time.nanos());
             gauges.forEach((name, meters) -> {
-                if (!figures.containsKey(name)) {
+                if (!stats.containsKey(name)) {
                     meters.forEach(registry::remove);
                 }
             });
-            gauges.keySet().retainAll(figures.keySet());
-            figures.keySet().forEach(name -> gauges.computeIfAbsent(name, added -> register(added, registry)));
+            gauges.keySet().retainAll(stats.keySet());
+            stats.keySet().forEach(name -> gauges.computeIfAbsent(name, added -> register(added, registry)));
         } finally {
-            updating.unlock();
+            updateLock.unlock();
         }
     }
 
-    private List<Meter> register(Name name, MeterRegistry registry) {
+    private List<Meter> register(ListenerKey name, MeterRegistry registry) {
         Meters meters = new Meters(registry, MessageMeters.PREFIX)
                 .with("topic", name.topic)
                 .with("listener", name.listener);
         return List.of(
-                meters.gauge("backlog", "Durable messages waiting for a listener", this, of(name, Figures::messages)),
-                meters.nanos("backlog.age", "Age of the oldest waiting message", this, of(name, Figures::ageNanos)),
+                meters.gauge("backlog", "Durable messages waiting for a listener", this, of(name, BacklogStats::messages)),
+                meters.nanos("backlog.age", "Age of the oldest waiting message", this, of(name, BacklogStats::ageNanos)),
                 meters.gauge(
-                        "dead.letters.stored", "Dead letters in the database", this, of(name, Figures::deadLetters)));
+                        "dead.letters.stored", "Dead letters in the database", this, of(name, BacklogStats::deadLetters)));
     }
 
     /**
      * Reports NaN for outdated readings, so that an instance that cannot reach the database does not contradict the
      * other instances for long.
      */
-    private static ToDoubleFunction<BacklogMeters> of(Name name, ToDoubleFunction<Figures> value) {
+    private static ToDoubleFunction<BacklogMeters> of(ListenerKey name, ToDoubleFunction<BacklogStats> value) {
         return meters -> {
             Reading reading = meters.latest;
-            Figures figures = reading.figures.get(name);
+            BacklogStats stats = reading.stats.get(name);
             boolean isOutdated = meters.time.nanos() - reading.atNanos > MAX_AGE;
-            return figures == null || isOutdated ? Double.NaN : value.applyAsDouble(figures);
+            return stats == null || isOutdated ? Double.NaN : value.applyAsDouble(stats);
         };
     }
 
@@ -137,7 +137,7 @@ public final class BacklogMeters implements SmartLifecycle {
             if (poller != this) {
                 return;
             }
-            long began = time.nanos();
+            long startNanos = time.nanos();
             try {
                 update(listeners.backlogs(), registry);
                 hasWarned = false;
@@ -150,32 +150,32 @@ public final class BacklogMeters implements SmartLifecycle {
                 hasWarned = true;
             }
             // Every instance polls, so back off after a slow query to leave the database time for other work
-            long ended = time.nanos();
-            long pause = Math.min(MAX_PAUSE, Math.max(MIN_PAUSE, PAUSE_PER_QUERY_TIME * (ended - began)));
-            Scheduler.Scheduled unused = scheduler.at(ended + pause, () -> thread.execute(this::poll));
+            long endNanos = time.nanos();
+            long pause = Math.min(MAX_PAUSE, Math.max(MIN_PAUSE, PAUSE_PER_QUERY_TIME * (endNanos - startNanos)));
+            Scheduler.Scheduled unused = scheduler.at(endNanos + pause, () -> executor.execute(this::poll));
         }
     }
 
-    private record Reading(Map<Name, Figures> figures, long atNanos) {}
+    private record Reading(Map<ListenerKey, BacklogStats> stats, long atNanos) {}
 
-    private record Name(String topic, String listener) {
+    private record ListenerKey(String topic, String listener) {
 
-        static final Name OTHER = new Name(LimitedNames.OTHER, LimitedNames.OTHER);
+        static final ListenerKey OTHER = new ListenerKey(LimitedNames.OTHER, LimitedNames.OTHER);
 
         /** Prometheus treats an empty label as missing. */
-        static Name of(ListenerBacklog backlog) {
-            return new Name(backlog.topic(), backlog.listener().isEmpty() ? "(none)" : backlog.listener());
+        static ListenerKey of(ListenerBacklog backlog) {
+            return new ListenerKey(backlog.topic(), backlog.listener().isEmpty() ? "(none)" : backlog.listener());
         }
     }
 
-    private record Figures(long messages, long ageNanos, long deadLetters) {
+    private record BacklogStats(long messages, long ageNanos, long deadLetters) {
 
-        static Figures of(ListenerBacklog backlog) {
-            return new Figures(backlog.messages(), backlog.oldest().toNanos(), backlog.deadLetters());
+        static BacklogStats of(ListenerBacklog backlog) {
+            return new BacklogStats(backlog.messages(), backlog.oldest().toNanos(), backlog.deadLetters());
         }
 
-        Figures plus(Figures other) {
-            return new Figures(
+        BacklogStats plus(BacklogStats other) {
+            return new BacklogStats(
                     messages + other.messages, Math.max(ageNanos, other.ageNanos), deadLetters + other.deadLetters);
         }
     }

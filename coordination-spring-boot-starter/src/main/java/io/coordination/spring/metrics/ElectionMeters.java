@@ -16,10 +16,10 @@ public final class ElectionMeters implements ElectionObserver {
     private volatile @Nullable Meters meters;
 
     /** Registers the meters. Earlier elections are not counted. */
-    public void bindTo(MeterRegistry to, InstanceCoordinator coordinator) {
-        Meters all = new Meters(to, "coordination.election.");
-        meters = all;
-        coordinator.groups().forEach(status -> bind(all.with("group", status.group()), coordinator, status.group()));
+    public void bindTo(MeterRegistry registry, InstanceCoordinator coordinator) {
+        Meters electionMeters = new Meters(registry, "coordination.election.");
+        meters = electionMeters;
+        coordinator.groups().forEach(status -> bind(electionMeters.with("group", status.group()), coordinator, status.group()));
     }
 
     private static void bind(Meters meters, InstanceCoordinator coordinator, String group) {
@@ -33,13 +33,13 @@ public final class ElectionMeters implements ElectionObserver {
     }
 
     @Override
-    public void ended(String group, ElectionOutcome outcome, Duration took) {
+    public void ended(String group, ElectionOutcome outcome, Duration duration) {
         Meters bound = meters;
         if (bound != null) {
             bound.with("group", group)
                     .with("outcome", Meters.dashed(outcome))
                     .timer("held", "Elections held by this instance")
-                    .record(took);
+                    .record(duration);
         }
     }
 

@@ -51,19 +51,19 @@ final class JobMeters {
     }
 
     private void register(String label) {
-        Meters ofJob = meters.with("name", label);
-        ofJob.nanos(
+        Meters jobMeters = meters.with("name", label);
+        jobMeters.nanos(
                 "last.success", "End of the last successful run, as time since the epoch", this, it -> it.lastSuccess(label));
-        ofJob.gauge(
+        jobMeters.gauge(
                 "failures",
                 "Runs that have failed or crashed since the last success",
                 this,
-                it -> it.largest(label, JobStatus::failures));
-        ofJob.gauge(
+                it -> it.max(label, JobStatus::failures));
+        jobMeters.gauge(
                 "overdue",
                 "1 if a tick has been due for more than a minute without a run",
                 this,
-                it -> it.largest(label, status -> status.overdue() ? 1 : 0));
+                it -> it.max(label, status -> status.overdue() ? 1 : 0));
     }
 
     private double lastSuccess(String label) {
@@ -75,7 +75,7 @@ final class JobMeters {
                 .orElse(Double.NaN);
     }
 
-    private double largest(String label, ToDoubleFunction<JobStatus> value) {
+    private double max(String label, ToDoubleFunction<JobStatus> value) {
         return statuses(label).mapToDouble(value).max().orElse(Double.NaN);
     }
 

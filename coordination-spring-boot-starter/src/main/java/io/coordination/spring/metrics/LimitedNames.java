@@ -6,12 +6,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Limits the number of distinct names in meter tags to {@value #MOST}; all further names share one tag value. This
+ * Limits the number of distinct names in meter tags to {@value #MAX_NAMES}; all further names share one tag value. This
  * keeps an application that derives names from data from flooding its registry. Thread-safe.
  */
 final class LimitedNames {
 
-    static final int MOST = 1000;
+    static final int MAX_NAMES = 1000;
     static final String OTHER = "(other)";
 
     private static final Logger log = LoggerFactory.getLogger(LimitedNames.class);
@@ -37,7 +37,7 @@ final class LimitedNames {
             if (known.contains(name)) {
                 return true;
             }
-            if (known.size() < MOST) {
+            if (known.size() < MAX_NAMES) {
                 return known.add(name);
             }
             if (full) {
@@ -47,7 +47,7 @@ final class LimitedNames {
         }
         log.warn(
                 "More than {} {} names are in use: the meters of \"{}\" and of all further names are" + " reported under \"{}\". Use the name for a category, and the key to identify an" + " individual item.",
-                MOST,
+                MAX_NAMES,
                 kind,
                 name,
                 OTHER);

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LockMeters implements LockObserver, LockNameListener {
 
-    private final MetersByName<OfName> byName = new MetersByName<>("lock", "name", OfName::new, OfName::registerIn);
+    private final MetersByName<NameMeters> byName = new MetersByName<>("lock", "name", NameMeters::new, NameMeters::registerIn);
 
     /**
      * Registers the meters for all current and future names.
@@ -52,23 +52,23 @@ public final class LockMeters implements LockObserver, LockNameListener {
 
     @Override
     public void waiting(Resource resource) {
-        OfName meters = byName.of(resource.name());
+        NameMeters meters = byName.of(resource.name());
         meters.waiting.incrementAndGet();
         increment(meters.contended);
     }
 
     @Override
     public void acquired(Resource resource, FencingToken token, Duration waited, boolean contended) {
-        OfName meters = byName.of(resource.name());
-        meters.leavesQueue(contended);
+        NameMeters meters = byName.of(resource.name());
+        meters.dequeue(contended);
         meters.active.incrementAndGet();
         time(meters.acquired, waited);
     }
 
     @Override
     public void notAcquired(Resource resource, Duration waited, boolean contended, @Nullable Reason reason) {
-        OfName meters = byName.of(resource.name());
-        meters.leavesQueue(contended);
+        NameMeters meters = byName.of(resource.name());
+        meters.dequeue(contended);
         time(meters.notAcquired(reason), waited);
     }
 
@@ -79,7 +79,7 @@ public final class LockMeters implements LockObserver, LockNameListener {
 
     @Override
     public void ended(EndedLease ended) {
-        OfName meters = byName.of(ended.resource().name());
+        NameMeters meters = byName.of(ended.resource().name());
         meters.active.decrementAndGet();
         time(meters.held, ended.heldFor());
     }
@@ -90,7 +90,7 @@ public final class LockMeters implements LockObserver, LockNameListener {
     }
 
     /** Created once per name, so that acquiring a lock requires no registry lookup. */
-    private static final class OfName {
+    private static final class NameMeters {
 
         private final AtomicInteger active = new AtomicInteger();
         private final AtomicInteger waiting = new AtomicInteger();
@@ -122,7 +122,7 @@ public final class LockMeters implements LockObserver, LockNameListener {
                     AtomicInteger::get);
         }
 
-        private void leavesQueue(boolean hasWaited) {
+        private void dequeue(boolean hasWaited) {
             if (hasWaited) {
                 waiting.decrementAndGet();
             }

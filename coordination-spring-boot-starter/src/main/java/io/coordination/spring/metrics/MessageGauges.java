@@ -14,12 +14,12 @@ import java.util.function.ToDoubleFunction;
 public final class MessageGauges {
 
     private final CrossInstanceSynchronizer synchronizer;
-    private final List<String> listed;
+    private final List<String> listedNodeIds;
 
-    /** @param listed the node ids of the other instances that get their own meter */
-    public MessageGauges(CrossInstanceSynchronizer synchronizer, List<String> listed) {
+    /** @param listedNodeIds the node ids of the other instances that get their own meter */
+    public MessageGauges(CrossInstanceSynchronizer synchronizer, List<String> listedNodeIds) {
         this.synchronizer = synchronizer;
-        this.listed = List.copyOf(listed);
+        this.listedNodeIds = List.copyOf(listedNodeIds);
     }
 
     public void bindTo(MeterRegistry registry) {
@@ -42,7 +42,7 @@ public final class MessageGauges {
                 "How long the oldest held-back message has been waiting",
                 synchronizer,
                 MessageGauges::longestHeldBack);
-        for (String node : listed) {
+        for (String node : listedNodeIds) {
             Gauge unused = behind(meters.with("node", node), synchronizer, node::equals);
         }
     }

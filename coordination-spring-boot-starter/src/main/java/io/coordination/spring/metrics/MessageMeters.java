@@ -26,10 +26,10 @@ public final class MessageMeters implements MessageObserver {
 
     static final String PREFIX = "coordination.messages.";
 
-    private final MetersByName<OfTopic> byTopic =
-            new MetersByName<>("topic", "topic", OfTopic::new, OfTopic::registerIn);
-    private final MetersByName<OfSubscriber> bySubscriber =
-            new MetersByName<>("subscriber", "subscriber", OfSubscriber::new, OfSubscriber::registerIn);
+    private final MetersByName<TopicMeters> byTopic =
+            new MetersByName<>("topic", "topic", TopicMeters::new, TopicMeters::registerIn);
+    private final MetersByName<SubscriberMeters> bySubscriber =
+            new MetersByName<>("subscriber", "subscriber", SubscriberMeters::new, SubscriberMeters::registerIn);
     private volatile Map<DropReason, Counter> dropped = Map.of();
     private volatile @Nullable Counter repaired;
     private volatile @Nullable Counter skipped;
@@ -59,13 +59,13 @@ public final class MessageMeters implements MessageObserver {
     }
 
     @Override
-    public void handled(String subscriber, MessageId id, Duration took) {
-        time(bySubscriber.of(subscriber).handled, took);
+    public void handled(String subscriber, MessageId id, Duration duration) {
+        time(bySubscriber.of(subscriber).handled, duration);
     }
 
     @Override
-    public void failed(String subscriber, MessageId id, int attempt, Duration took, Throwable cause) {
-        time(bySubscriber.of(subscriber).failed, took);
+    public void failed(String subscriber, MessageId id, int attempt, Duration duration, Throwable cause) {
+        time(bySubscriber.of(subscriber).failed, duration);
     }
 
     @Override
@@ -104,7 +104,7 @@ public final class MessageMeters implements MessageObserver {
         return counters;
     }
 
-    private static final class OfTopic {
+    private static final class TopicMeters {
 
         private volatile @Nullable Counter published;
         private volatile Map<Reason, Counter> refused = Map.of();
@@ -115,7 +115,7 @@ public final class MessageMeters implements MessageObserver {
         }
     }
 
-    private static final class OfSubscriber {
+    private static final class SubscriberMeters {
 
         private volatile @Nullable Timer handled;
         private volatile @Nullable Timer failed;

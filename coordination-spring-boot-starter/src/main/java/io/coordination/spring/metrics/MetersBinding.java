@@ -26,16 +26,16 @@ public final class MetersBinding implements SmartInitializingSingleton {
 
     private final BeanFactory beans;
     private final String executor;
-    private final List<String> listed;
+    private final List<String> listedNodeIds;
 
     /**
      * @param executor the name of the operation executor
-     * @param listed the node ids of the other instances whose meters are retained while they are down
+     * @param listedNodeIds the node ids of the other instances whose meters are retained while they are down
      */
-    public MetersBinding(BeanFactory beans, String executor, List<String> listed) {
+    public MetersBinding(BeanFactory beans, String executor, List<String> listedNodeIds) {
         this.beans = beans;
         this.executor = executor;
-        this.listed = listed;
+        this.listedNodeIds = listedNodeIds;
     }
 
     @Override
@@ -45,8 +45,8 @@ public final class MetersBinding implements SmartInitializingSingleton {
         ifUnique(ThreadedLeaseStore.class, it -> StoreMeters.bind(it, registry));
         PeerLeaseStore store = beans.getBeanProvider(PeerLeaseStore.class).getIfAvailable();
         beans.getBeanProvider(PeerChannel.class).ifAvailable(channel -> {
-            new PeerMeters(channel, store, listed).bindTo(registry);
-            ifUnique(UnlistedNodeMeters.class, it -> it.bindTo(registry, channel, listed));
+            new PeerMeters(channel, store, listedNodeIds).bindTo(registry);
+            ifUnique(UnlistedNodeMeters.class, it -> it.bindTo(registry, channel, listedNodeIds));
         });
 
         beans.getBean(OperationMeters.class).bindTo(registry);
@@ -60,7 +60,7 @@ public final class MetersBinding implements SmartInitializingSingleton {
 
         // Look up by name, because the bean's class requires optional libraries
         if (beans.containsBean(SpanningBroker.BEAN_NAME)) {
-            Browsers.bind(beans, new Meters(registry, "coordination.websocket."));
+            WebSocketMeters.bind(beans, new Meters(registry, "coordination.websocket."));
         }
 
         bindMessages(registry);
@@ -71,7 +71,7 @@ public final class MetersBinding implements SmartInitializingSingleton {
 
     private void bindMessages(MeterRegistry registry) {
         beans.getBean(MessageMeters.class).bindTo(registry);
-        ifUnique(CrossInstanceSynchronizer.class, it -> new MessageGauges(it, listed).bindTo(registry));
+        ifUnique(CrossInstanceSynchronizer.class, it -> new MessageGauges(it, listedNodeIds).bindTo(registry));
         Meters meters = new Meters(registry, MessageMeters.PREFIX);
         BacklogMeters backlogs = beans.getBeanProvider(BacklogMeters.class).getIfAvailable();
         ifUnique(
@@ -92,7 +92,7 @@ public final class MetersBinding implements SmartInitializingSingleton {
     }
 
     /** A separate class, because Spring's broker is optional. */
-    private static final class Browsers {
+    private static final class WebSocketMeters {
 
         static void bind(BeanFactory beans, Meters meters) {
             SpanningBroker broker = beans.getBeanProvider(SpanningBroker.class).getIfAvailable();

@@ -23,7 +23,7 @@ final class MetersByName<M> {
     private final Supplier<M> create;
     private final BiConsumer<M, Meters> register;
     private final ConcurrentHashMap<String, M> byName = new ConcurrentHashMap<>();
-    private final ReentrantLock adding = new ReentrantLock();
+    private final ReentrantLock registrationLock = new ReentrantLock();
     private volatile @Nullable Meters bound;
 
     /** @param register receives a {@link Meters} that has the name as the value of {@code tag} */
@@ -37,7 +37,7 @@ final class MetersByName<M> {
 
     /** @throws IllegalStateException if the meters are already bound to a registry */
     void bindTo(Meters target) {
-        adding.lock();
+        registrationLock.lock();
         try {
             if (bound != null) {
                 throw new IllegalStateException("The " + kind + " meters are already registered. Use a composite registry to publish them to several" + " registries.");
@@ -45,7 +45,7 @@ final class MetersByName<M> {
             bound = target;
             byName.forEach((label, meters) -> register.accept(meters, target.with(tag, label)));
         } finally {
-            adding.unlock();
+            registrationLock.unlock();
         }
     }
 
@@ -56,9 +56,9 @@ final class MetersByName<M> {
 
     /** Returns the meters for a name, or the shared meters if there are too many names. */
     M of(String name) {
-        M known = byName.get(name);
-        if (known != null) {
-            return known;
+        M existing = byName.get(name);
+        if (existing != null) {
+            return existing;
         }
         String label = label(name);
         M shared = byName.get(label);
@@ -66,11 +66,11 @@ final class MetersByName<M> {
     }
 
     private M add(String label) {
-        adding.lock();
+        registrationLock.lock();
         try {
-            M known = byName.get(label);
-            if (known != null) {
-                return known;
+            M existing = byName.get(label);
+            if (existing != null) {
+                return existing;
             }
             M added = create.get();
             Meters target = bound;
@@ -80,7 +80,7 @@ final class MetersByName<M> {
             byName.put(label, added);
             return added;
         } finally {
-            adding.unlock();
+            registrationLock.unlock();
         }
     }
 

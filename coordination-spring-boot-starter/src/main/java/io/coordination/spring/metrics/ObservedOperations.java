@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ObservedOperations implements OperationSurroundings {
 
-    private static final OperationObservationConvention USUAL = new DefaultOperationObservationConvention();
+    private static final OperationObservationConvention DEFAULT_CONVENTION = new DefaultOperationObservationConvention();
     private static final Observation.Context UNOBSERVED = new Observation.Context();
 
     private final String executor;
@@ -74,7 +74,7 @@ public final class ObservedOperations implements OperationSurroundings {
         private final Operation<?> operation;
         private final @Nullable Observation parent;
         private volatile @Nullable Running running;
-        private volatile boolean over;
+        private volatile boolean hasEnded;
 
         Observed(ObservationRegistry observations, String id, Operation<?> operation) {
             this.observations = observations;
@@ -85,27 +85,27 @@ public final class ObservedOperations implements OperationSurroundings {
 
         @Override
         public Scope enter() {
-            if (over) {
+            if (hasEnded) {
                 // The operation is being rolled back as part of its enclosing operation
                 return parent == null ? Scope.NONE : scopeOf(parent);
             }
-            Running begun = running;
-            if (begun == null) {
-                begun = begin();
-                running = begun;
+            Running started = running;
+            if (started == null) {
+                started = begin();
+                running = started;
             }
-            return scopeOf(begun.observation());
+            return scopeOf(started.observation());
         }
 
         @Override
         public void ended(OperationReport report) {
-            over = true;
-            Running begun = running;
-            if (begun != null) {
-                begun.end(report);
+            hasEnded = true;
+            Running started = running;
+            if (started != null) {
+                started.end(report);
             }
             if (report.body() != BodyOutcome.NOT_STARTED) {
-                times.over(report, begun == null ? UNOBSERVED : begun.context());
+                times.over(report, started == null ? UNOBSERVED : started.context());
             }
         }
 
@@ -116,7 +116,7 @@ public final class ObservedOperations implements OperationSurroundings {
                     operation.name(),
                     times.tagged(operation.name()),
                     operation.options(defaults).priority());
-            Observation observation = Observation.createNotStarted(convention, USUAL, () -> context, observations);
+            Observation observation = Observation.createNotStarted(convention, DEFAULT_CONVENTION, () -> context, observations);
             if (parent != null) {
                 observation.parentObservation(parent);
             }

@@ -34,9 +34,9 @@ import org.jspecify.annotations.Nullable;
 public final class OperationMeters implements OperationObserver, TurnTimes {
 
     private final String executor;
-    private final MetersByName<OfName> byName =
-            new MetersByName<>("operation", OperationTags.NAME, OfName::new, OfName::registerIn);
-    private volatile Map<Priority, Timer> waits = Map.of();
+    private final MetersByName<NamedMeters> byName =
+            new MetersByName<>("operation", OperationTags.NAME, NamedMeters::new, NamedMeters::registerIn);
+    private volatile Map<Priority, Timer> waitTimers = Map.of();
     private volatile Map<Reason, Counter> rejected = Map.of();
     private volatile Map<OperationOutcome, Counter> unstarted = Map.of();
     private volatile @Nullable Counter stalled;
@@ -54,7 +54,7 @@ public final class OperationMeters implements OperationObserver, TurnTimes {
     public void bindTo(MeterRegistry target) {
         Meters meters = new Meters(target, "coordination.").with(OperationTags.EXECUTOR, executor);
         byName.bindTo(meters);
-        waits = register(
+        waitTimers = register(
                 EnumSet.allOf(Priority.class),
                 priority -> meters.with(OperationTags.PRIORITY, OperationTags.of(priority))
                         .timer("operation.wait", "Time from the submission of an operation to the start of its turn"));
@@ -75,8 +75,8 @@ public final class OperationMeters implements OperationObserver, TurnTimes {
     }
 
     @Override
-    public void rejected(String name, OperationRejectedException refusal) {
-        increment(rejected.get(refusal.reason()));
+    public void rejected(String name, OperationRejectedException rejection) {
+        increment(rejected.get(rejection.reason()));
     }
 
     @Override
@@ -89,7 +89,7 @@ public final class OperationMeters implements OperationObserver, TurnTimes {
         if (report.body() == BodyOutcome.NOT_STARTED) {
             increment(unstarted.get(report.outcome()));
         } else if (report.within() == null) {
-            time(waits.get(report.priority()), report.waited());
+            time(waitTimers.get(report.priority()), report.waited());
         }
     }
 
@@ -111,7 +111,7 @@ public final class OperationMeters implements OperationObserver, TurnTimes {
         }
     }
 
-    private static final class OfName {
+    private static final class NamedMeters {
 
         /** Caches the timers for successful operations. */
         private final ConcurrentHashMap<Priority, Timer> succeeded = new ConcurrentHashMap<>();

@@ -37,20 +37,20 @@ public final class PeerMeters {
         Meters meters = new Meters(registry, PREFIX);
         for (MemberState state : MemberState.values()) {
             meters.with("state", dashed(state))
-                    .gauge("members", "Other instances", channel, it -> count(it, member -> member.state() == state));
+                    .gauge("members", "Other instances", channel, source -> count(source, member -> member.state() == state));
         }
-        meters.gauge("detours", "Links routed through the store", channel, it -> count(it, member -> member.detour() != null));
+        meters.gauge("detours", "Links routed through the store", channel, source -> count(source, member -> member.detour() != null));
         for (String node : listed) {
             Gauge unused = roundTrip(meters.with("node", node), channel, node::equals);
         }
         for (Lane lane : Lane.values()) {
-            Meters ofLane = meters.with("lane", dashed(lane));
-            ofLane.gauge("queued", "Messages waiting for a link", channel, it -> it.waiting(lane));
-            ofLane.counter(
+            Meters laneMeters = meters.with("lane", dashed(lane));
+            laneMeters.gauge("queued", "Messages waiting for a link", channel, source -> source.waiting(lane));
+            laneMeters.counter(
                     "dropped",
                     "Messages that were not sent",
                     channel,
-                    it -> it.counts().dropped(lane));
+                    source -> source.counts().dropped(lane));
         }
         for (Cause cause : Cause.values()) {
             meters.with("cause", dashed(cause))
@@ -58,34 +58,34 @@ public final class PeerMeters {
                             "refused",
                             "Refused connections and rejected input",
                             channel,
-                            it -> it.counts().refused(cause));
+                            source -> source.counts().refused(cause));
         }
-        meters.counter("links", "Established links", channel, it -> it.counts().opened());
+        meters.counter("links", "Established links", channel, source -> source.counts().opened());
         meters.counter(
                 "dial.failures",
                 "Failed attempts to establish a link",
                 channel,
-                it -> it.counts().dialFailures());
+                source -> source.counts().dialFailures());
         if (store != null) {
             for (PeerState state : PeerState.values()) {
                 meters.with("state", dashed(state))
-                        .gauge("vote", "1 for the current state of this voter, otherwise 0", store, it -> it.state() == state ? 1 : 0);
+                        .gauge("vote", "1 for the current state of this voter, otherwise 0", store, source -> source.state() == state ? 1 : 0);
             }
             meters.gauge("records", "Locks for which this voter keeps a record", store, PeerLeaseStore::records);
             meters.gauge("claims", "Requests and leases of this instance", store, PeerLeaseStore::claims);
         }
     }
 
-    private static double count(PeerChannel channel, Predicate<Member> counts) {
-        return channel.members().stream().filter(counts).count();
+    private static double count(PeerChannel channel, Predicate<Member> filter) {
+        return channel.members().stream().filter(filter).count();
     }
 
     /** Registers a gauge for the maximum round-trip time to the matching instances. */
     static Gauge roundTrip(Meters meters, PeerChannel channel, Predicate<String> nodes) {
-        return meters.nanos("round.trip", "Round-trip time of the last ping", channel, it -> longestRoundTrip(it, nodes));
+        return meters.nanos("round.trip", "Round-trip time of the last ping", channel, source -> maxRoundTrip(source, nodes));
     }
 
-    private static double longestRoundTrip(PeerChannel channel, Predicate<String> nodes) {
+    private static double maxRoundTrip(PeerChannel channel, Predicate<String> nodes) {
         return channel.members().stream()
                 .filter(member -> nodes.test(member.node()))
                 .map(Member::roundTrip)

@@ -32,20 +32,20 @@ public final class StateMeters implements StateObserver {
     }
 
     /** Binds the meters to a registry. Earlier requests are not counted. */
-    public void bindTo(MeterRegistry to) {
-        registry = to;
+    public void bindTo(MeterRegistry target) {
+        registry = target;
     }
 
     /** Registers the gauges of one state manager. */
-    public void show(AtomicStateManager<?, ?> manager, MeterRegistry to) {
-        Meters meters = new Meters(to, PREFIX).with("name", manager.name());
+    public void show(AtomicStateManager<?, ?> manager, MeterRegistry target) {
+        Meters meters = new Meters(target, PREFIX).with("name", manager.name());
         for (Object state : manager.definition().states()) {
             meters.with("state", String.valueOf(state))
                     .gauge(
                             "current",
                             "1 for the current state, otherwise 0",
                             manager,
-                            it -> it.state().equals(state) ? 1 : 0);
+                            source -> source.state().equals(state) ? 1 : 0);
         }
         meters.gauge("queued", "Requests waiting for their turn", manager, AtomicStateManager::waiting);
     }
@@ -57,20 +57,20 @@ public final class StateMeters implements StateObserver {
     }
 
     @Override
-    public void began(AtomicStateManager<?, ?> of) {
+    public void began(AtomicStateManager<?, ?> manager) {
         ObservationRegistry current = observations.get();
         if (!current.isNoop()) {
             Context context = new Context();
             Observation observation = Observation.createNotStarted(TIMER, () -> context, current)
-                    .contextualName("state of " + machines.of(of.definition().name()))
+                    .contextualName("state of " + machines.of(manager.definition().name()))
                     .start();
             context.scope = observation.openScope();
         }
     }
 
     @Override
-    public void ended(AtomicStateManager<?, ?> of, TransitionRecord<?> transition) {
-        Tags tags = tags(of, transition);
+    public void ended(AtomicStateManager<?, ?> manager, TransitionRecord<?> transition) {
+        Tags tags = tags(manager, transition);
         Observation observation = observations.get().getCurrentObservation();
         boolean isTimed = false;
         if (observation != null && observation.getContext() instanceof Context context && context.scope != null) {
@@ -89,11 +89,11 @@ public final class StateMeters implements StateObserver {
         }
     }
 
-    private Tags tags(AtomicStateManager<?, ?> of, TransitionRecord<?> transition) {
+    private Tags tags(AtomicStateManager<?, ?> manager, TransitionRecord<?> transition) {
         // Rejected requests may carry arbitrary names, which would flood the registry
         boolean isKnown = transition.status() != TransitionStatus.NOT_PERMITTED;
         return Tags.of(
-                "machine", machines.of(of.definition().name()),
+                "machine", machines.of(manager.definition().name()),
                 "from", String.valueOf(transition.from()),
                 "to", isKnown && transition.to() != null ? transition.to().toString() : NONE,
                 "event", isKnown && transition.event() != null ? transition.event() : NONE,
@@ -101,12 +101,12 @@ public final class StateMeters implements StateObserver {
     }
 
     @Override
-    public void listenerFailed(AtomicStateManager<?, ?> of, Throwable failure) {
+    public void listenerFailed(AtomicStateManager<?, ?> manager, Throwable failure) {
         MeterRegistry meters = registry;
         if (meters != null) {
             Counter.builder(PREFIX + "listener.errors")
                     .description("Listener failures")
-                    .tag("machine", machines.of(of.definition().name()))
+                    .tag("machine", machines.of(manager.definition().name()))
                     .register(meters)
                     .increment();
         }

@@ -14,26 +14,26 @@ final class StoreMeters {
                 "waiting",
                 "Requests waiting for the store",
                 store,
-                it -> it.counts().waiting());
+                source -> source.counts().waiting());
         meters.counter(
                 "requests",
                 "Requests sent to the store",
                 store,
-                it -> it.counts().requests());
+                source -> source.counts().requests());
         meters.counter(
                 "batches",
                 "Store calls in which the requests were sent",
                 store,
-                it -> it.counts().batches());
+                source -> source.counts().batches());
         meters.counter(
                 "timeouts",
                 "Requests that timed out",
                 store,
-                it -> it.counts().timeouts());
+                source -> source.counts().timeouts());
         meters.counter(
                 "rejected",
                 "Requests rejected because too many were waiting",
                 store,
-                it -> it.counts().rejections());
+                source -> source.counts().rejections());
     }
 }

@@ -14,7 +14,7 @@ public interface TurnTimes {
         }
 
         @Override
-        public void over(OperationReport report, Observation.ContextView observed) {}
+        public void over(OperationReport report, Observation.ContextView observationContext) {}
     };
 
     /**
@@ -28,5 +28,5 @@ public interface TurnTimes {
      *
      * @param observationContext the context of the operation's observation, in which meter handlers leave a sample
      */
-    void over(OperationReport report, Observation.ContextView observed);
+    void over(OperationReport report, Observation.ContextView observationContext);
 }

@@ -27,14 +27,14 @@ import org.springframework.beans.factory.BeanFactory;
 public final class UnlistedNodeMeters {
 
     /** The members are polled, because the channel reports no change when a registration appears or expires. */
-    private static final long PAUSE = Duration.ofSeconds(1).toNanos();
+    private static final long POLL_INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
 
     private final BeanFactory beans;
     private final TimeSource time;
     private final Scheduler scheduler;
 
     /** A registry runs the application's filters and listeners, which must not delay the scheduler thread. */
-    private final Executor thread = Workers.onDemand("coordination-node-meters");
+    private final Executor executor = Workers.onDemand("coordination-node-meters");
 
     /** @param beans provides the synchronizer and the discovery, if present, when the meters are bound */
     public UnlistedNodeMeters(BeanFactory beans, TimeSource time, Scheduler scheduler) {
@@ -70,22 +70,22 @@ public final class UnlistedNodeMeters {
             try {
                 update();
             } finally {
-                Scheduler.Scheduled unused = scheduler.at(time.nanos() + PAUSE, () -> thread.execute(this::poll));
+                Scheduler.Scheduled unused = scheduler.at(time.nanos() + POLL_INTERVAL_NANOS, () -> executor.execute(this::poll));
             }
         }
 
         private void update() {
-            Set<String> wanted = tags.update(channel.members().stream()
+            Set<String> activeTags = tags.update(channel.members().stream()
                     .map(Member::node)
                     .filter(node -> !listed.contains(node))
                     .toList());
             gaugesByTag.forEach((tag, gauges) -> {
-                if (!wanted.contains(tag)) {
+                if (!activeTags.contains(tag)) {
                     gauges.forEach(registry::remove);
                 }
             });
-            gaugesByTag.keySet().retainAll(wanted);
-            wanted.forEach(tag -> gaugesByTag.computeIfAbsent(tag, this::register));
+            gaugesByTag.keySet().retainAll(activeTags);
+            activeTags.forEach(tag -> gaugesByTag.computeIfAbsent(tag, this::register));
         }
 
         private List<Gauge> register(String tag) {
@@ -101,7 +101,7 @@ public final class UnlistedNodeMeters {
                         "unreachable",
                         "Instances that remain registered but are not linked",
                         discovery,
-                        it -> it.unreachable().stream()
+                        source -> source.unreachable().stream()
                                 .map(Member::node)
                                 .filter(nodes)
                                 .count()));

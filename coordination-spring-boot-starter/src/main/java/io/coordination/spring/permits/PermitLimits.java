@@ -41,16 +41,16 @@ public final class PermitLimits implements LockObserver, LockNameListener {
     private static final int MAXIMUM_NAMES = 1_000;
 
     /** Leaves enough space for one more entry of the maximum length. */
-    private static final int FULL_BODY = Body.LONGEST - 4 * Resource.LONGEST;
+    private static final int BODY_SIZE_THRESHOLD = Body.LONGEST - 4 * Resource.LONGEST;
 
     private static final int VARIES = 0;
 
     /** Another instance uses {@code theirs} permits for a lock name, whereas this instance uses {@code ours}. */
     public record Disagreement(String name, int ours, String node, int theirs) {}
 
-    private final Map<String, Integer> own = new ConcurrentHashMap<>();
-    private final Map<ProcessId, Map<String, Integer>> others = new ConcurrentHashMap<>();
-    private final ReentrantLock changing = new ReentrantLock();
+    private final Map<String, Integer> localLimits = new ConcurrentHashMap<>();
+    private final Map<ProcessId, Map<String, Integer>> remoteLimits = new ConcurrentHashMap<>();
+    private final ReentrantLock updateLock = new ReentrantLock();
     private Set<Disagreement> reported = Set.of();
     private volatile @Nullable Channel channel;
 
@@ -61,9 +61,9 @@ public final class PermitLimits implements LockObserver, LockNameListener {
         channel = links;
         links.receive(DESTINATION, this::received);
         Channel.Subscription unused = links.watch(change -> {
-            ProcessId gone = change.unlinked();
-            if (gone != null) {
-                others.remove(gone);
+            ProcessId unlinked = change.unlinked();
+            if (unlinked != null) {
+                remoteLimits.remove(unlinked);
                 warnOfNewDisagreements();
             }
             if (change.linked() != null) {
@@ -80,9 +80,9 @@ public final class PermitLimits implements LockObserver, LockNameListener {
 
     @Override
     public void lockNamed(String name, int permits) {
-        Integer known = own.get(name);
-        if (known == null ? own.size() < MAXIMUM_NAMES : known != permits && known != VARIES) {
-            own.merge(name, permits, (before, now) -> before.equals(now) ? before : VARIES);
+        Integer known = localLimits.get(name);
+        if (known == null ? localLimits.size() < MAXIMUM_NAMES : known != permits && known != VARIES) {
+            localLimits.merge(name, permits, (previous, requested) -> previous.equals(requested) ? previous : VARIES);
             changed();
         }
     }
@@ -95,8 +95,8 @@ public final class PermitLimits implements LockObserver, LockNameListener {
     /** {@return the current disagreements, sorted by name and node id} */
     public List<Disagreement> disagreements() {
         List<Disagreement> found = new ArrayList<>();
-        others.forEach((process, limits) -> limits.forEach((name, theirs) -> {
-            int ours = own.getOrDefault(name, VARIES);
+        remoteLimits.forEach((process, limits) -> limits.forEach((name, theirs) -> {
+            int ours = localLimits.getOrDefault(name, VARIES);
             if (ours != VARIES && ours != theirs) {
                 found.add(new Disagreement(name, ours, process.nodeId(), theirs));
             }
@@ -116,11 +116,11 @@ public final class PermitLimits implements LockObserver, LockNameListener {
     /** Sends while holding the lock, so that the last message on a link has the latest limits. */
     private void sendTo(String node) {
         Channel links = Objects.requireNonNull(channel);
-        changing.lock();
+        updateLock.lock();
         try {
             WireWriter body = new WireWriter();
-            own.forEach((name, permits) -> {
-                if (permits != 1 && body.length() < FULL_BODY) {
+            localLimits.forEach((name, permits) -> {
+                if (permits != 1 && body.length() < BODY_SIZE_THRESHOLD) {
                     body.text(name, Resource.LONGEST);
                     body.number(permits, LockOptions.MAXIMUM_PERMITS);
                 }
@@ -129,7 +129,7 @@ public final class PermitLimits implements LockObserver, LockNameListener {
                 boolean unused = links.send(node, Lane.DATA, DESTINATION, body.body());
             }
         } finally {
-            changing.unlock();
+            updateLock.unlock();
         }
     }
 
@@ -140,28 +140,28 @@ public final class PermitLimits implements LockObserver, LockNameListener {
             limits.put(reader.text(Resource.LONGEST), (int) reader.number(LockOptions.MAXIMUM_PERMITS));
         }
         limits.values().removeIf(permits -> permits == VARIES);
-        others.put(from, limits);
+        remoteLimits.put(from, limits);
         warnOfNewDisagreements();
     }
 
     private void warnOfNewDisagreements() {
-        changing.lock();
+        updateLock.lock();
         try {
-            List<Disagreement> present = disagreements();
-            for (Disagreement each : present) {
-                if (!reported.contains(each)) {
+            List<Disagreement> current = disagreements();
+            for (Disagreement disagreement : current) {
+                if (!reported.contains(disagreement)) {
                     log.warn(
                             "The instances disagree on the permits of the lock \"{}\": this instance" + " has {}, and {} has {}. Up to {} callers can hold it concurrently." + " This is expected during a rolling update." + " Otherwise, configure the same number on all instances.",
-                            each.name(),
-                            each.ours(),
-                            each.node(),
-                            each.theirs(),
-                            Math.max(each.ours(), each.theirs()));
+                            disagreement.name(),
+                            disagreement.ours(),
+                            disagreement.node(),
+                            disagreement.theirs(),
+                            Math.max(disagreement.ours(), disagreement.theirs()));
                 }
             }
-            reported = Set.copyOf(present);
+            reported = Set.copyOf(current);
         } finally {
-            changing.unlock();
+            updateLock.unlock();
         }
     }
 }

@@ -45,16 +45,16 @@ public final class Quantities {
      * {@code 1m30s}.
      */
     public static Duration duration(String text) {
-        String plain = plain(text);
-        if (isWithoutUnit(plain)) {
-            throw refused(text, "has no unit. Write " + plain + "s, or " + plain + "ms if you mean milliseconds.");
+        String normalized = normalized(text);
+        if (isWithoutUnit(normalized)) {
+            throw invalid(text, "has no unit. Write " + normalized + "s, or " + normalized + "ms if you mean milliseconds.");
         }
         try {
-            return DurationStyle.detectAndParse(plain);
-        } catch (IllegalArgumentException otherForm) {
-            Long nanos = sum(plain, NANOSECONDS);
+            return DurationStyle.detectAndParse(normalized);
+        } catch (IllegalArgumentException notBootFormat) {
+            Long nanos = sum(normalized, NANOSECONDS);
             if (nanos == null) {
-                throw refused(text, "is not a duration. Write it as 30s, 500ms, 1m30s, 2h or 7d.");
+                throw invalid(text, "is not a duration. Write it as 30s, 500ms, 1m30s, 2h or 7d.");
             }
             return Duration.ofNanos(nanos);
         }
@@ -73,22 +73,22 @@ public final class Quantities {
      * bytes.
      */
     public static DataSize size(String text) {
-        Long bytes = sum(plain(text), BYTES);
+        Long bytes = sum(normalized(text), BYTES);
         if (bytes == null) {
-            throw refused(text, "is not a size. Write it as 512B, 64KB or 16MB.");
+            throw invalid(text, "is not a size. Write it as 512B, 64KB or 16MB.");
         }
         return DataSize.ofBytes(bytes);
     }
 
     /** Parses an integer. Like YAML, it accepts underscores, as in {@code 10_000}. */
     public static int number(String text) {
-        String plain = plain(text);
-        if (!WHOLE_NUMBER.matcher(plain).matches()) {
-            throw refused(text, "is not a whole number. Write it with digits only, such as 5 or 10000.");
+        String normalized = normalized(text);
+        if (!WHOLE_NUMBER.matcher(normalized).matches()) {
+            throw invalid(text, "is not a whole number. Write it with digits only, such as 5 or 10000.");
         }
-        BigInteger number = new BigInteger(plain.replace("_", ""));
+        BigInteger number = new BigInteger(normalized.replace("_", ""));
         if (number.bitLength() >= Integer.SIZE) {
-            throw refused(text, "is out of range. The maximum is " + Integer.MAX_VALUE + ".");
+            throw invalid(text, "is out of range. The maximum is " + Integer.MAX_VALUE + ".");
         }
         return number.intValue();
     }
@@ -116,11 +116,11 @@ public final class Quantities {
     }
 
     /** Text copied from a web page may contain non-breaking spaces. */
-    private static String plain(String text) {
+    private static String normalized(String text) {
         return text.replaceAll("\\h", " ").strip();
     }
 
-    private static IllegalArgumentException refused(String text, String reason) {
+    private static IllegalArgumentException invalid(String text, String reason) {
         return new IllegalArgumentException("\"" + text + "\" " + reason);
     }
 
@@ -129,12 +129,12 @@ public final class Quantities {
     }
 
     private static Map<String, Long> bySpelling(Map<String, Long> units) {
-        Map<String, Long> all = new HashMap<>();
+        Map<String, Long> bySpelling = new HashMap<>();
         units.forEach((spellings, value) -> {
             for (String spelling : spellings.split(" ", -1)) {
-                all.put(spelling, value);
+                bySpelling.put(spelling, value);
             }
         });
-        return all;
+        return bySpelling;
     }
 }

@@ -22,9 +22,9 @@ public record VariableNames(Map<String, Variable> byLetters) {
     public record Variable(String name, String entry) {
 
         /** {@return the given names to which the entry applies, sorted} */
-        public List<String> fitting(Collection<String> names) {
+        public List<String> matching(Collection<String> names) {
             return names.stream()
-                    .filter(each -> letters(each).equals(letters(entry)))
+                    .filter(candidate -> letters(candidate).equals(letters(entry)))
                     .distinct()
                     .sorted()
                     .toList();
@@ -54,8 +54,8 @@ public record VariableNames(Map<String, Variable> byLetters) {
     /** {@return an error message for each variable that matches more than one of the names} */
     public List<String> ambiguities(Collection<String> names) {
         return byLetters.values().stream()
-                .filter(variable -> variable.fitting(names).size() > 1)
-                .map(variable -> "The environment variable " + variable.name() + " matches several names: " + variable.fitting(names) + ". Add an entry for the intended name to a configuration file.")
+                .filter(variable -> variable.matching(names).size() > 1)
+                .map(variable -> "The environment variable " + variable.name() + " matches several names: " + variable.matching(names) + ". Add an entry for the intended name to a configuration file.")
                 .sorted()
                 .toList();
     }

@@ -21,11 +21,11 @@ public final class LayeredSurroundings implements OperationSurroundings {
 
     @Override
     public Surrounding of(String id, Operation<?> operation) {
-        Surrounding[] all = new Surrounding[layers.length];
-        for (int i = 0; i < all.length; i++) {
-            all[i] = layers[i].of(id, operation);
+        Surrounding[] surroundings = new Surrounding[layers.length];
+        for (int i = 0; i < surroundings.length; i++) {
+            surroundings[i] = layers[i].of(id, operation);
         }
-        return new Layers(all);
+        return new Layers(surroundings);
     }
 
     private static final class Layers implements Surrounding {
@@ -38,10 +38,10 @@ public final class LayeredSurroundings implements OperationSurroundings {
 
         @Override
         public Transactions transactions() {
-            for (Surrounding each : outermostFirst) {
-                Transactions known = each.transactions();
-                if (known != Transactions.NONE) {
-                    return known;
+            for (Surrounding layer : outermostFirst) {
+                Transactions transactions = layer.transactions();
+                if (transactions != Transactions.NONE) {
+                    return transactions;
                 }
             }
             return Transactions.NONE;
@@ -54,12 +54,12 @@ public final class LayeredSurroundings implements OperationSurroundings {
                 try {
                     entered[i] = outermostFirst[i].enter();
                 } catch (RuntimeException e) {
-                    RuntimeException failure = leave(entered, i, e);
+                    RuntimeException failure = closeScopes(entered, i, e);
                     throw failure == null ? e : failure;
                 }
             }
             return () -> {
-                RuntimeException failure = leave(entered, entered.length, null);
+                RuntimeException failure = closeScopes(entered, entered.length, null);
                 if (failure != null) {
                     throw failure;
                 }
@@ -69,11 +69,11 @@ public final class LayeredSurroundings implements OperationSurroundings {
         @Override
         public void ended(OperationReport report) {
             RuntimeException failure = null;
-            for (Surrounding each : outermostFirst) {
+            for (Surrounding layer : outermostFirst) {
                 try {
-                    each.ended(report);
+                    layer.ended(report);
                 } catch (RuntimeException e) {
-                    failure = joined(failure, e);
+                    failure = combine(failure, e);
                 }
             }
             if (failure != null) {
@@ -85,19 +85,19 @@ public final class LayeredSurroundings implements OperationSurroundings {
          * Closes the scopes, innermost first. Returns all failures combined into one exception, including
          * {@code earlierFailure}.
          */
-        private static @Nullable RuntimeException leave(Scope[] entered, int count, @Nullable RuntimeException before) {
-            RuntimeException failure = before;
+        private static @Nullable RuntimeException closeScopes(Scope[] entered, int count, @Nullable RuntimeException earlierFailure) {
+            RuntimeException failure = earlierFailure;
             for (int i = count - 1; i >= 0; i--) {
                 try {
                     entered[i].close();
                 } catch (RuntimeException e) {
-                    failure = joined(failure, e);
+                    failure = combine(failure, e);
                 }
             }
             return failure;
         }
 
-        private static RuntimeException joined(@Nullable RuntimeException first, RuntimeException next) {
+        private static RuntimeException combine(@Nullable RuntimeException first, RuntimeException next) {
             if (first == null || first == next) {
                 return next;
             }

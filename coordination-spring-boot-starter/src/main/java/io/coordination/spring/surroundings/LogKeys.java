@@ -21,13 +21,13 @@ public final class LogKeys implements OperationSurroundings {
             MDC.put(ID, id);
             MDC.put(NAME, name);
             return () -> {
-                putBack(ID, outerId);
-                putBack(NAME, outerName);
+                restore(ID, outerId);
+                restore(NAME, outerName);
             };
         };
     }
 
-    private static void putBack(String key, @Nullable String outer) {
+    private static void restore(String key, @Nullable String outer) {
         if (outer == null) {
             MDC.remove(key);
         } else {

@@ -18,7 +18,7 @@ import org.springframework.util.MimeType;
  * that selectors may read.
  */
 final class BrokerFrame extends WireReader {
-    static final int LONGEST = 1 << 20;
+    static final int MAX_LENGTH = 1 << 20;
 
     private static final int NATIVE = 0;
     private static final int TEXT = 1;
@@ -32,41 +32,41 @@ final class BrokerFrame extends WireReader {
 
     /** Throws {@link IllegalArgumentException} if the message is too long. */
     static byte[] write(byte[] payload, MessageHeaders headers) {
-        WireWriter to = new WireWriter(LONGEST);
-        to.bytes(payload);
+        WireWriter writer = new WireWriter(MAX_LENGTH);
+        writer.bytes(payload);
         headers.forEach((name, value) -> {
-            if (name.equals(SimpMessageHeaderAccessor.NATIVE_HEADERS) && value instanceof Map<?, ?> all) {
-                all.forEach((key, values) -> ((List<?>) values).forEach(each -> write(to, NATIVE, key, each)));
+            if (name.equals(SimpMessageHeaderAccessor.NATIVE_HEADERS) && value instanceof Map<?, ?> nativeHeaders) {
+                nativeHeaders.forEach((key, values) -> ((List<?>) values).forEach(nativeValue -> write(writer, NATIVE, key, nativeValue)));
             } else if (value instanceof String || value instanceof MimeType) {
-                write(to, TEXT, name, value);
+                write(writer, TEXT, name, value);
             } else if (value instanceof Integer || value instanceof Long) {
-                write(to, INTEGER, name, value);
+                write(writer, INTEGER, name, value);
             } else if (value instanceof Double || value instanceof Float) {
-                write(to, DECIMAL, name, value);
+                write(writer, DECIMAL, name, value);
             } else if (value instanceof Boolean) {
-                write(to, BOOLEAN, name, value);
+                write(writer, BOOLEAN, name, value);
             }
         });
-        return to.toBytes();
+        return writer.toBytes();
     }
 
-    private static void write(WireWriter to, int kind, Object name, Object value) {
+    private static void write(WireWriter writer, int kind, Object name, Object value) {
         if (kind == NATIVE || !name.equals(MessageHeaders.TIMESTAMP)) {
-            to.octet(kind);
-            to.bytes(name.toString().getBytes(StandardCharsets.UTF_8));
-            to.bytes(String.valueOf(value).getBytes(StandardCharsets.UTF_8));
+            writer.octet(kind);
+            writer.bytes(name.toString().getBytes(StandardCharsets.UTF_8));
+            writer.bytes(String.valueOf(value).getBytes(StandardCharsets.UTF_8));
         }
     }
 
     /** The result is always of type MESSAGE, regardless of the headers. */
     static Message<byte[]> read(byte[] bytes) throws MalformedMessageException {
-        BrokerFrame from = new BrokerFrame(bytes);
-        byte[] payload = from.bytes(LONGEST);
+        BrokerFrame reader = new BrokerFrame(bytes);
+        byte[] payload = reader.bytes(MAX_LENGTH);
         SimpMessageHeaderAccessor headers = SimpMessageHeaderAccessor.create();
-        while (from.hasMore()) {
-            int kind = from.choice(BOOLEAN);
-            String name = from.text(LONGEST);
-            String value = from.text(LONGEST);
+        while (reader.hasMore()) {
+            int kind = reader.choice(BOOLEAN);
+            String name = reader.text(MAX_LENGTH);
+            String value = reader.text(MAX_LENGTH);
             switch (kind) {
                 case NATIVE -> headers.addNativeHeader(name, value);
                 case INTEGER -> headers.setHeader(name, Long.valueOf(value));

@@ -34,14 +34,14 @@ public final class BrokerShutdown {
      * that closing them has submitted to thread pools, such as {@code @Async} disconnect listeners.
      */
     public void closeSessions() {
-        Map<String, Integer> before = unfinishedTasks();
+        Map<String, Integer> baseline = unfinishedTasks();
         beans.getBeansOfType(SubProtocolWebSocketHandler.class, false, false).values().stream()
                 .filter(SubProtocolWebSocketHandler::isRunning)
                 .forEach(SubProtocolWebSocketHandler::stop);
-        if (!Polling.until(deadline(), () -> busierThan(before).isEmpty())) {
+        if (!Polling.until(deadline(), () -> busierThan(baseline).isEmpty())) {
             log.warn(
                     "The executors {} are still busy {} s after the browser sessions were closed." + " Frames that their tasks send later may not reach other instances." + " Keep listeners of SessionDisconnectEvent short.",
-                    busierThan(before),
+                    busierThan(baseline),
                     TIMEOUT.toSeconds());
         }
     }
@@ -60,9 +60,9 @@ public final class BrokerShutdown {
         return channel instanceof PeerChannel links && links.waiting(Lane.DATA) > 0;
     }
 
-    private List<String> busierThan(Map<String, Integer> before) {
+    private List<String> busierThan(Map<String, Integer> baseline) {
         return unfinishedTasks().entrySet().stream()
-                .filter(pool -> pool.getValue() > before.getOrDefault(pool.getKey(), 0))
+                .filter(pool -> pool.getValue() > baseline.getOrDefault(pool.getKey(), 0))
                 .map(Map.Entry::getKey)
                 .toList();
     }

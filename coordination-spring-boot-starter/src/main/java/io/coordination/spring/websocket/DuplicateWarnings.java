@@ -71,7 +71,7 @@ final class DuplicateWarnings {
         if (warned.contains(cause.listener) || warned.size() >= MAXIMUM_ENTRIES) {
             return false;
         }
-        Optional<ProcessId> first = senders.computeIfAbsent(cause, unknown -> sender);
+        Optional<ProcessId> first = senders.computeIfAbsent(cause, key -> sender);
         if (senders.size() > MAXIMUM_ENTRIES) {
             senders.remove(senders.keySet().iterator().next());
         }

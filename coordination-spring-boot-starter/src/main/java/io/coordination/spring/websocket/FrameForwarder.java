@@ -29,9 +29,9 @@ import org.springframework.messaging.MessageHeaders;
 final class FrameForwarder {
     private static final Logger log = SanitizingLogger.named("io.coordination.websocket");
     private static final Destination DESTINATION = new Destination("browser-frames");
-    private static final int PART = 60 << 10;
+    private static final int PART_SIZE = 60 << 10;
 
-    private record Partial(long frame, ByteArrayOutputStream bytes) {}
+    private record PartialFrame(long frame, ByteArrayOutputStream bytes) {}
 
     final LongAdder sent = new LongAdder();
     final LongAdder received = new LongAdder();
@@ -43,12 +43,12 @@ final class FrameForwarder {
     private final AtomicBoolean hasWarned = new AtomicBoolean();
 
     /** Keeps the parts of one frame together. */
-    private final ReentrantLock sendingParts = new ReentrantLock();
+    private final ReentrantLock multipartLock = new ReentrantLock();
 
-    private long largeFrames;
+    private long largeFrameCount;
 
     // Accessed only from the queue's thread
-    private final Map<ProcessId, Partial> partial = new HashMap<>();
+    private final Map<ProcessId, PartialFrame> partialFrames = new HashMap<>();
 
     FrameForwarder(Channel channel, MessageHandler broker) {
         this.channel = channel;
@@ -57,11 +57,11 @@ final class FrameForwarder {
 
     void start() {
         channel.receive(DESTINATION, (from, body) -> {
-            if (!queue.offer(from, body, this::take)) {
+            if (!queue.offer(from, body, this::receivePart)) {
                 drop("the local broker cannot keep up with " + from + ".");
             }
         });
-        Channel.Subscription unused = channel.watch(change -> queue.execute(() -> partial.remove(change.unlinked())));
+        Channel.Subscription unused = channel.watch(change -> queue.execute(() -> partialFrames.remove(change.unlinked())));
     }
 
     void forward(List<ProcessId> to, byte[] payload, MessageHeaders headers) {
@@ -69,28 +69,28 @@ final class FrameForwarder {
         try {
             frame = BrokerFrame.write(payload, headers);
         } catch (IllegalArgumentException tooLarge) {
-            to.forEach(each -> drop("it is larger than 1 MiB."));
+            to.forEach(target -> drop("it is larger than 1 MiB."));
             return;
         }
-        if (frame.length <= PART) {
+        if (frame.length <= PART_SIZE) {
             send(to, 0, frame);
             return;
         }
-        sendingParts.lock();
+        multipartLock.lock();
         try {
-            send(to, ++largeFrames, frame);
+            send(to, ++largeFrameCount, frame);
         } finally {
-            sendingParts.unlock();
+            multipartLock.unlock();
         }
     }
 
     private void send(List<ProcessId> to, long number, byte[] frame) {
         List<Body> parts = new ArrayList<>(1);
-        for (int offset = 0; offset < frame.length; offset += PART) {
+        for (int offset = 0; offset < frame.length; offset += PART_SIZE) {
             WireWriter part = new WireWriter();
             part.number(number, Long.MAX_VALUE);
-            part.number(frame.length, BrokerFrame.LONGEST);
-            part.bytes(Body.of(frame, offset, Math.min(PART, frame.length - offset)));
+            part.number(frame.length, BrokerFrame.MAX_LENGTH);
+            part.bytes(Body.of(frame, offset, Math.min(PART_SIZE, frame.length - offset)));
             parts.add(part.body());
         }
         for (ProcessId process : to) {
@@ -102,24 +102,24 @@ final class FrameForwarder {
         }
     }
 
-    private void take(ProcessId from, Body body) throws MalformedMessageException {
+    private void receivePart(ProcessId from, Body body) throws MalformedMessageException {
         WireReader part = new WireReader(body) {};
         long number = part.number(Long.MAX_VALUE);
-        long length = part.number(BrokerFrame.LONGEST);
-        byte[] bytes = part.bytes(PART);
+        long length = part.number(BrokerFrame.MAX_LENGTH);
+        byte[] bytes = part.bytes(PART_SIZE);
         if (number > 0) {
-            ByteArrayOutputStream all = partial.compute(
+            ByteArrayOutputStream buffer = partialFrames.compute(
                             from,
-                            (same, before) -> before != null && before.frame == number
-                                    ? before
-                                    : new Partial(number, new ByteArrayOutputStream()))
+                            (sender, existing) -> existing != null && existing.frame == number
+                                    ? existing
+                                    : new PartialFrame(number, new ByteArrayOutputStream()))
                     .bytes;
-            all.writeBytes(bytes);
-            if (all.size() < length) {
+            buffer.writeBytes(bytes);
+            if (buffer.size() < length) {
                 return;
             }
-            partial.remove(from);
-            bytes = all.toByteArray();
+            partialFrames.remove(from);
+            bytes = buffer.toByteArray();
         }
         received.increment();
         Message<byte[]> frame = BrokerFrame.read(bytes);
@@ -128,12 +128,12 @@ final class FrameForwarder {
         broker.handleMessage(frame);
     }
 
-    private void drop(String why) {
+    private void drop(String reason) {
         dropped.increment();
         if (!hasWarned.getAndSet(true)) {
             log.warn(
                     "A frame for browsers was lost between instances: {} See the meter" + " coordination.websocket.frames for further losses.",
-                    why);
+                    reason);
         }
     }
 }

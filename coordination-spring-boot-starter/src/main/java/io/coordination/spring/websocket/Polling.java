@@ -6,7 +6,7 @@ import java.util.function.BooleanSupplier;
 
 /** Blocks a thread during application startup or shutdown until a condition holds. */
 final class Polling {
-    private static final long PAUSE = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
     private Polling() {}
 
@@ -20,7 +20,7 @@ final class Polling {
             if (System.nanoTime() - deadline >= 0 || Thread.currentThread().isInterrupted()) {
                 return false;
             }
-            LockSupport.parkNanos(PAUSE);
+            LockSupport.parkNanos(INTERVAL_NANOS);
         }
         return true;
     }

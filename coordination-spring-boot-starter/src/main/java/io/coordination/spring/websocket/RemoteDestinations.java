@@ -22,14 +22,14 @@ final class RemoteDestinations {
 
     void add(ProcessId process, String destination) {
         (matcher.isPattern(destination) ? patterns : exact)
-                .merge(destination, List.of(process), RemoteDestinations::both);
+                .merge(destination, List.of(process), RemoteDestinations::union);
     }
 
     void remove(ProcessId process, String destination) {
-        (matcher.isPattern(destination) ? patterns : exact).computeIfPresent(destination, (same, all) -> {
-            List<ProcessId> left =
-                    all.stream().filter(each -> !each.equals(process)).toList();
-            return left.isEmpty() ? null : left;
+        (matcher.isPattern(destination) ? patterns : exact).computeIfPresent(destination, (key, subscribers) -> {
+            List<ProcessId> remaining =
+                    subscribers.stream().filter(subscriber -> !subscriber.equals(process)).toList();
+            return remaining.isEmpty() ? null : remaining;
         });
     }
 
@@ -37,7 +37,7 @@ final class RemoteDestinations {
         List<ProcessId> found = exact.getOrDefault(destination, List.of());
         for (var pattern : patterns.entrySet()) {
             if (!found.containsAll(pattern.getValue()) && matches(pattern.getKey(), destination)) {
-                found = both(found, pattern.getValue());
+                found = union(found, pattern.getValue());
             }
         }
         return found;
@@ -46,13 +46,13 @@ final class RemoteDestinations {
     private boolean matches(String pattern, String destination) {
         try {
             return matcher.match(pattern, destination);
-        } catch (IllegalArgumentException noPattern) {
+        } catch (IllegalArgumentException invalidPattern) {
             // The pattern comes from a browser, and must not block frames for other browsers
             return false;
         }
     }
 
-    private static List<ProcessId> both(List<ProcessId> some, List<ProcessId> more) {
-        return Stream.concat(some.stream(), more.stream()).distinct().toList();
+    private static List<ProcessId> union(List<ProcessId> first, List<ProcessId> second) {
+        return Stream.concat(first.stream(), second.stream()).distinct().toList();
     }
 }

@@ -21,10 +21,10 @@ import java.util.Set;
  */
 final class ReplicatedSet {
     /** The maximum total number of characters in the words of a fact. */
-    static final int LONGEST_FACT = 4_096;
+    static final int MAX_FACT_LENGTH = 4_096;
 
-    static final int MOST_FACTS = 500_000;
-    private static final int MOST_WORDS = 4;
+    static final int MAX_FACTS = 500_000;
+    private static final int MAX_WORDS = 4;
 
     /**
      * A batch is split only after it exceeds this size, so a smaller batch signals to the receiver that no changes are
@@ -33,9 +33,9 @@ final class ReplicatedSet {
     private static final int BATCH_BYTES = 32 << 10;
 
     /** Sent instead of a batch number to request all facts. */
-    private static final long AGAIN = -1;
+    private static final long RESYNC_REQUEST = -1;
 
-    interface Outlet {
+    interface Callbacks {
         /** Returns false if the channel currently has no capacity. */
         boolean send(ProcessId to, Body body);
 
@@ -44,7 +44,7 @@ final class ReplicatedSet {
         void removed(ProcessId owner, List<String> fact);
     }
 
-    private static final class Other {
+    private static final class Replica {
         /** The local facts whose addition or removal has not been sent to the remote process yet. */
         final Set<List<String>> unsent = new LinkedHashSet<>();
 
@@ -58,186 +58,186 @@ final class ReplicatedSet {
 
         long nextOut;
         long nextIn;
-        boolean hasAsked;
+        boolean hasRequestedResync;
         boolean hasSentAll;
 
         /** Whether the last batch sent to the remote process was full, so that a smaller one must follow. */
         boolean expectsMore;
 
         /** Whether the next batch replaces all earlier ones. */
-        boolean beginsAgain;
+        boolean needsResync;
 
-        Other(long first) {
+        Replica(long first) {
             nextOut = first;
         }
     }
 
-    private final Outlet outlet;
-    private final Set<List<String>> own = new LinkedHashSet<>();
-    private final Map<ProcessId, Other> others = new LinkedHashMap<>();
+    private final Callbacks callbacks;
+    private final Set<List<String>> localFacts = new LinkedHashSet<>();
+    private final Map<ProcessId, Replica> replicas = new LinkedHashMap<>();
 
     /** Ensures that batch numbers never repeat, even for a process that leaves and returns. */
-    private long batches;
+    private long batchCounter;
 
-    ReplicatedSet(Outlet outlet) {
-        this.outlet = outlet;
+    ReplicatedSet(Callbacks callbacks) {
+        this.callbacks = callbacks;
     }
 
     /** Adds a fact. Returns false if it is too long or there are too many facts. Must be followed by {@link #flush}. */
     boolean add(List<String> fact) {
-        boolean fits = own.size() < MOST_FACTS
-                && fact.stream().mapToInt(String::length).sum() <= LONGEST_FACT;
-        if (fits && own.add(fact)) {
+        boolean fits = localFacts.size() < MAX_FACTS
+                && fact.stream().mapToInt(String::length).sum() <= MAX_FACT_LENGTH;
+        if (fits && localFacts.add(fact)) {
             toggle(fact);
         }
         return fits;
     }
 
     void remove(List<String> fact) {
-        if (own.remove(fact)) {
+        if (localFacts.remove(fact)) {
             toggle(fact);
         }
     }
 
     /** A change and its inverse cancel out, which bounds the backlog for a slow process. */
     private void toggle(List<String> fact) {
-        for (Other other : others.values()) {
-            if (!other.unsent.remove(fact)) {
-                other.unsent.add(fact);
+        for (Replica replica : replicas.values()) {
+            if (!replica.unsent.remove(fact)) {
+                replica.unsent.add(fact);
             }
         }
     }
 
     void linked(ProcessId process) {
-        beginAgain(others.computeIfAbsent(process, key -> new Other(batches + 1)));
+        resync(replicas.computeIfAbsent(process, key -> new Replica(batchCounter + 1)));
     }
 
-    void gone(ProcessId process) {
-        Other other = others.remove(process);
-        if (other != null) {
-            other.facts.forEach(fact -> outlet.removed(process, fact));
+    void departed(ProcessId process) {
+        Replica replica = replicas.remove(process);
+        if (replica != null) {
+            replica.facts.forEach(fact -> callbacks.removed(process, fact));
         }
     }
 
-    private void beginAgain(Other other) {
-        other.beginsAgain = true;
-        other.unsent.clear();
-        other.unsent.addAll(own);
+    private void resync(Replica replica) {
+        replica.needsResync = true;
+        replica.unsent.clear();
+        replica.unsent.addAll(localFacts);
     }
 
     void flush() {
-        others.forEach((process, other) -> {
-            boolean hasRoom = true;
-            while (hasRoom && (!other.unsent.isEmpty() || other.beginsAgain || other.expectsMore)) {
-                hasRoom = send(process, other);
+        replicas.forEach((process, replica) -> {
+            boolean hasCapacity = true;
+            while (hasCapacity && (!replica.unsent.isEmpty() || replica.needsResync || replica.expectsMore)) {
+                hasCapacity = send(process, replica);
             }
         });
     }
 
     /** Sends a batch even if nothing has changed, so that the receiver can detect the loss of the previous one. */
-    void beat() {
-        others.forEach((process, other) -> {
-            other.hasAsked = false;
-            boolean unused = send(process, other);
+    void heartbeat() {
+        replicas.forEach((process, replica) -> {
+            replica.hasRequestedResync = false;
+            boolean unused = send(process, replica);
         });
         flush();
     }
 
-    private boolean send(ProcessId process, Other other) {
+    private boolean send(ProcessId process, Replica replica) {
         WireWriter to = new WireWriter();
-        to.signed(other.nextOut);
-        to.octet(other.beginsAgain ? 1 : 0);
+        to.signed(replica.nextOut);
+        to.octet(replica.needsResync ? 1 : 0);
         List<List<String>> batch = new ArrayList<>();
-        for (List<String> fact : other.unsent) {
+        for (List<String> fact : replica.unsent) {
             if (to.length() > BATCH_BYTES) {
                 break;
             }
             batch.add(fact);
-            to.octet(own.contains(fact) ? 1 : 0);
+            to.octet(localFacts.contains(fact) ? 1 : 0);
             to.octet(fact.size());
             fact.forEach(word -> to.bytes(word.getBytes(StandardCharsets.UTF_8)));
         }
         Body body = to.body();
-        boolean isTaken = outlet.send(process, body);
-        if (isTaken) {
-            batches = Math.max(batches, ++other.nextOut);
-            other.beginsAgain = false;
-            other.expectsMore = body.length() > BATCH_BYTES;
-            batch.forEach(other.unsent::remove);
+        boolean isAccepted = callbacks.send(process, body);
+        if (isAccepted) {
+            batchCounter = Math.max(batchCounter, ++replica.nextOut);
+            replica.needsResync = false;
+            replica.expectsMore = body.length() > BATCH_BYTES;
+            batch.forEach(replica.unsent::remove);
         }
-        return isTaken;
+        return isAccepted;
     }
 
     void received(ProcessId from, Body body) throws MalformedMessageException {
-        Other other = others.get(from);
-        if (other == null) {
+        Replica replica = replicas.get(from);
+        if (replica == null) {
             return;
         }
         WireReader batch = new WireReader(body) {};
         long number = batch.signed();
-        if (number == AGAIN) {
-            beginAgain(other);
+        if (number == RESYNC_REQUEST) {
+            resync(replica);
             return;
         }
         boolean replaces = batch.choice(1) == 1;
-        if (replaces || number == other.nextIn) {
+        if (replaces || number == replica.nextIn) {
             if (replaces) {
-                other.unconfirmed.addAll(other.facts);
+                replica.unconfirmed.addAll(replica.facts);
             }
-            read(from, other, batch);
+            read(from, replica, batch);
             if (body.length() <= BATCH_BYTES) {
-                other.unconfirmed.forEach(fact -> forget(from, other, fact));
-                other.unconfirmed.clear();
-                other.hasSentAll = true;
+                replica.unconfirmed.forEach(fact -> removeFact(from, replica, fact));
+                replica.unconfirmed.clear();
+                replica.hasSentAll = true;
             }
-            other.nextIn = number + 1;
+            replica.nextIn = number + 1;
         } else {
-            other.nextIn = 0;
-            ask(from, other);
+            replica.nextIn = 0;
+            requestResync(from, replica);
         }
     }
 
     /** Whether all facts that a process had when it was linked have been received. */
-    boolean hasAllOf(ProcessId process) {
-        Other other = others.get(process);
-        return other != null && other.hasSentAll;
+    boolean isSynchronizedWith(ProcessId process) {
+        Replica replica = replicas.get(process);
+        return replica != null && replica.hasSentAll;
     }
 
     /** Requests all facts from a process, unless its batches are already arriving. */
-    void askIfSilent(ProcessId process) {
-        Other other = others.get(process);
-        if (other != null && other.nextIn == 0) {
-            ask(process, other);
+    void requestResyncIfNothingReceived(ProcessId process) {
+        Replica replica = replicas.get(process);
+        if (replica != null && replica.nextIn == 0) {
+            requestResync(process, replica);
         }
     }
 
-    private void ask(ProcessId process, Other other) {
-        if (!other.hasAsked) {
+    private void requestResync(ProcessId process, Replica replica) {
+        if (!replica.hasRequestedResync) {
             WireWriter request = new WireWriter();
-            request.signed(AGAIN);
-            other.hasAsked = outlet.send(process, request.body());
+            request.signed(RESYNC_REQUEST);
+            replica.hasRequestedResync = callbacks.send(process, request.body());
         }
     }
 
-    private void forget(ProcessId owner, Other other, List<String> fact) {
-        if (other.facts.remove(fact)) {
-            outlet.removed(owner, fact);
+    private void removeFact(ProcessId owner, Replica replica, List<String> fact) {
+        if (replica.facts.remove(fact)) {
+            callbacks.removed(owner, fact);
         }
     }
 
-    private void read(ProcessId from, Other other, WireReader batch) throws MalformedMessageException {
+    private void read(ProcessId from, Replica replica, WireReader batch) throws MalformedMessageException {
         while (batch.hasMore()) {
             boolean isAdded = batch.choice(1) == 1;
-            String[] words = new String[batch.choice(MOST_WORDS)];
+            String[] words = new String[batch.choice(MAX_WORDS)];
             for (int i = 0; i < words.length; i++) {
-                words[i] = batch.text(LONGEST_FACT);
+                words[i] = batch.text(MAX_FACT_LENGTH);
             }
             List<String> fact = List.of(words);
-            other.unconfirmed.remove(fact);
+            replica.unconfirmed.remove(fact);
             if (!isAdded) {
-                forget(from, other, fact);
-            } else if (other.facts.add(fact)) {
-                outlet.added(from, fact);
+                removeFact(from, replica, fact);
+            } else if (replica.facts.add(fact)) {
+                callbacks.added(from, fact);
             }
         }
     }

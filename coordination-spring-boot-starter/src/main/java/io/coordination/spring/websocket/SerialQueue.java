@@ -13,34 +13,34 @@ import org.slf4j.Logger;
 /** Runs tasks sequentially on a dedicated thread, and limits the total size of the queued messages. */
 final class SerialQueue {
     private static final Logger log = SanitizingLogger.named("io.coordination.websocket");
-    private static final int MOST_BYTES = 16 << 20;
+    private static final int MAX_QUEUED_BYTES = 16 << 20;
     private static final int OVERHEAD = 128;
 
-    private final Executor thread;
-    private final Semaphore room = new Semaphore(MOST_BYTES);
+    private final Executor executor;
+    private final Semaphore capacity = new Semaphore(MAX_QUEUED_BYTES);
 
     SerialQueue(String name) {
-        thread = Workers.atMost(1, Integer.MAX_VALUE, name);
+        executor = Workers.atMost(1, Integer.MAX_VALUE, name);
     }
 
     void execute(Runnable task) {
-        thread.execute(task);
+        executor.execute(task);
     }
 
     /** Queues a message. Returns false and drops the message if the queue is full. */
     boolean offer(ProcessId from, Body body, Channel.Receiver receiver) {
-        if (!room.tryAcquire(body.length() + OVERHEAD)) {
+        if (!capacity.tryAcquire(body.length() + OVERHEAD)) {
             return false;
         }
         // Copy the body, because a slice would retain the whole array
-        Body own = Body.of(body.bytes());
-        thread.execute(() -> {
+        Body copy = Body.of(body.bytes());
+        executor.execute(() -> {
             try {
-                receiver.received(from, own);
+                receiver.received(from, copy);
             } catch (MalformedMessageException | RuntimeException failure) {
                 log.warn("Dropping a broker message from {}.", from, failure);
             } finally {
-                room.release(own.length() + OVERHEAD);
+                capacity.release(copy.length() + OVERHEAD);
             }
         });
         return true;

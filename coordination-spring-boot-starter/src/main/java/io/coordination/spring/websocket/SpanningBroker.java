@@ -55,7 +55,7 @@ public final class SpanningBroker implements ExecutorChannelInterceptor {
                         ? registry.getPathMatcher()
                         : new AntPathMatcher());
         this.frames = new FrameForwarder(channel, broker);
-        this.subscriptionWait = new SubscriptionWait(channel, subscriptions::hasAllOf, START_TIMEOUT);
+        this.subscriptionWait = new SubscriptionWait(channel, subscriptions::isSynchronizedWith, START_TIMEOUT);
     }
 
     /** Starts forwarding. Must be called before the channel starts. */
@@ -125,9 +125,9 @@ public final class SpanningBroker implements ExecutorChannelInterceptor {
             return;
         }
         frames.duplicates.check(headers, null);
-        List<ProcessId> to = subscriptions.remote.subscribersOf(destination);
-        if (!to.isEmpty()) {
-            frames.forward(to, payload, headers);
+        List<ProcessId> targets = subscriptions.remote.subscribersOf(destination);
+        if (!targets.isEmpty()) {
+            frames.forward(targets, payload, headers);
         }
     }
 

@@ -54,10 +54,10 @@ public final class SpanningUserRegistry implements SimpUserRegistry, SmartApplic
     @Override
     public void onApplicationEvent(ApplicationEvent event) {
         localEvents.onApplicationEvent(event);
-        if (event instanceof AbstractSubProtocolEvent ofSession) {
-            Principal user = ofSession.getUser();
+        if (event instanceof AbstractSubProtocolEvent sessionEvent) {
+            Principal user = sessionEvent.getUser();
             String session = SimpMessageHeaderAccessor.getSessionId(
-                    ofSession.getMessage().getHeaders());
+                    sessionEvent.getMessage().getHeaders());
             if (user != null && session != null) {
                 onChange.accept(
                         user instanceof DestinationUserNameProvider named
@@ -80,7 +80,7 @@ public final class SpanningUserRegistry implements SimpUserRegistry, SmartApplic
                 : Stream.concat(
                                 Stream.of(List.of(name, id)),
                                 session.getSubscriptions().stream()
-                                        .map(each -> List.of(name, id, each.getId(), each.getDestination())))
+                                        .map(subscription -> List.of(name, id, subscription.getId(), subscription.getDestination())))
                         .collect(Collectors.toUnmodifiableSet());
     }
 

@@ -71,10 +71,10 @@ final class SubscriptionWait {
 
     private boolean isMissing(Member member) {
         ProcessId linked = member.linked();
-        return linked == null || !hasSubscriptionsOf.test(linked) && maySpanItsBroker(member.node());
+        return linked == null || !hasSubscriptionsOf.test(linked) && mayHaveSpanningBroker(member.node());
     }
 
-    private boolean maySpanItsBroker(String node) {
+    private boolean mayHaveSpanningBroker(String node) {
         return !channel.hasReceiver(node, MESSAGES) || channel.hasReceiver(node, Subscriptions.DESTINATION);
     }
 }

@@ -25,9 +25,9 @@ import org.springframework.util.PathMatcher;
  * Announces the local destinations and users to other instances, and receives those of the other instances. A fact with
  * a single word is a destination.
  */
-final class Subscriptions implements ReplicatedSet.Outlet {
+final class Subscriptions implements ReplicatedSet.Callbacks {
     static final Destination DESTINATION = new Destination("browser-subscriptions");
-    private static final long BEAT = Duration.ofSeconds(2).toNanos();
+    private static final long HEARTBEAT_INTERVAL_NANOS = Duration.ofSeconds(2).toNanos();
 
     /**
      * The first batch is lost if a better link replaces the initial one. This timeout detects the loss earlier than the
@@ -40,14 +40,14 @@ final class Subscriptions implements ReplicatedSet.Outlet {
     private final Channel channel;
     private final SpanningUserRegistry users;
     private final SerialQueue queue = new SerialQueue("coordination-subscriptions");
-    private final Set<ProcessId> complete = ConcurrentHashMap.newKeySet();
+    private final Set<ProcessId> synchronizedProcesses = ConcurrentHashMap.newKeySet();
 
     // Accessed only from the queue's thread
     private final ReplicatedSet facts = new ReplicatedSet(this);
     private final Map<String, Map<String, Set<String>>> destinationsBySession = new HashMap<>();
     private final Map<String, Integer> subscribers = new HashMap<>();
     private final Map<String, Set<List<String>>> factsBySession = new HashMap<>();
-    private boolean willFlush;
+    private boolean isFlushScheduled;
 
     Subscriptions(Channel channel, SpanningUserRegistry users, PathMatcher matcher) {
         this.channel = channel;
@@ -63,8 +63,8 @@ final class Subscriptions implements ReplicatedSet.Outlet {
                 DESTINATION,
                 (from, body) -> queue.offer(from, body, (sender, batch) -> {
                     facts.received(sender, batch);
-                    if (facts.hasAllOf(sender)) {
-                        complete.add(sender);
+                    if (facts.isSynchronizedWith(sender)) {
+                        synchronizedProcesses.add(sender);
                     }
                     facts.flush();
                 }));
@@ -73,19 +73,19 @@ final class Subscriptions implements ReplicatedSet.Outlet {
             ProcessId linked = member.linked();
             if (linked != null) {
                 var unusedTimer = scheduler.at(
-                        time.nanos() + FIRST_BATCH_TIMEOUT, () -> queue.execute(() -> facts.askIfSilent(linked)));
+                        time.nanos() + FIRST_BATCH_TIMEOUT, () -> queue.execute(() -> facts.requestResyncIfNothingReceived(linked)));
             }
         });
         new Alarm(scheduler, () -> {
-                    queue.execute(facts::beat);
-                    return time.nanos() + BEAT;
+                    queue.execute(facts::heartbeat);
+                    return time.nanos() + HEARTBEAT_INTERVAL_NANOS;
                 })
-                .ringNoLaterThan(time.nanos() + BEAT);
+                .ringNoLaterThan(time.nanos() + HEARTBEAT_INTERVAL_NANOS);
     }
 
     /** Whether all destinations and users that a process had when it was linked have been received. */
-    boolean hasAllOf(ProcessId process) {
-        return complete.contains(process);
+    boolean isSynchronizedWith(ProcessId process) {
+        return synchronizedProcesses.contains(process);
     }
 
     /**
@@ -124,7 +124,7 @@ final class Subscriptions implements ReplicatedSet.Outlet {
     }
 
     private void release(String destination) {
-        if (subscribers.computeIfPresent(destination, (same, count) -> count == 1 ? null : count - 1) == null) {
+        if (subscribers.computeIfPresent(destination, (key, count) -> count == 1 ? null : count - 1) == null) {
             facts.remove(List.of(destination));
         }
     }
@@ -148,8 +148,8 @@ final class Subscriptions implements ReplicatedSet.Outlet {
         if (before != null
                 && (change.now().state() == MemberState.GONE
                         || !before.equals(change.now().process()))) {
-            complete.remove(before);
-            facts.gone(before);
+            synchronizedProcesses.remove(before);
+            facts.departed(before);
         }
         ProcessId linked = change.linked();
         if (linked != null) {
@@ -161,10 +161,10 @@ final class Subscriptions implements ReplicatedSet.Outlet {
     private void change(Runnable change) {
         queue.execute(() -> {
             change.run();
-            if (!willFlush) {
-                willFlush = true;
+            if (!isFlushScheduled) {
+                isFlushScheduled = true;
                 queue.execute(() -> {
-                    willFlush = false;
+                    isFlushScheduled = false;
                     facts.flush();
                 });
             }

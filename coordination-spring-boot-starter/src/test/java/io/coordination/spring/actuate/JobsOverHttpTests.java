@@ -1,6 +1,6 @@
 package io.coordination.spring.actuate;
 
-import static io.coordination.jdbc.CopiesOnAStore.eventually;
+import static io.coordination.jdbc.StoreBackedInstances.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.annotation.SchedulerLock;

@@ -61,7 +61,7 @@ class MessagesOverHttpTests {
 
     @BeforeEach
     void standsAsItDoes() {
-        synchronizer.become(status(State.JOINED, new MemberProgress(BOX_B, true, true, 1, 2)));
+        synchronizer.setStatus(status(State.JOINED, new MemberProgress(BOX_B, true, true, 1, 2)));
     }
 
     @Test
@@ -126,13 +126,13 @@ class MessagesOverHttpTests {
     void healthSaysInWordsHowMessagesStandAndStaysUp() throws Exception {
         assertThat(health()).isEqualTo("joined");
 
-        synchronizer.become(FakeSynchronizer.status(State.JOINING));
+        synchronizer.setStatus(FakeSynchronizer.status(State.JOINING));
         assertThat(health()).startsWith("joining: it looks for a point at which to begin");
 
-        synchronizer.become(FakeSynchronizer.status(State.RESYNCING));
+        synchronizer.setStatus(FakeSynchronizer.status(State.RESYNCING));
         assertThat(health()).startsWith("resyncing: it has missed messages that are no longer kept");
 
-        synchronizer.become(status(State.JOINED, new MemberProgress(BOX_C, true, false, 5, 5)));
+        synchronizer.setStatus(status(State.JOINED, new MemberProgress(BOX_C, true, false, 5, 5)));
         assertThat(health()).isEqualTo("joined; went on without box-c/19, which was silent or behind for too long");
     }
 

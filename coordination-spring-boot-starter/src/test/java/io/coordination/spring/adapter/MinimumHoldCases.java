@@ -29,92 +29,92 @@ public abstract class MinimumHoldCases {
 
     private static final Duration LEASE = Duration.ofMillis(300);
     private static final Duration HOLD = Duration.ofMillis(1_200);
-    private static final LockOptions ONCE =
+    private static final LockOptions NO_WAIT =
             LockOptions.defaults().withLease(LEASE).withWaitAtMost(Duration.ZERO);
-    private static final LockOptions HOLDING = ONCE.withMinimumHold(HOLD);
+    private static final LockOptions WITH_MINIMUM_HOLD = NO_WAIT.withMinimumHold(HOLD);
     private static final Resource NEWSLETTER = Resource.named("newsletter");
     private static final Resource KEYED = Resource.of("billing", "7");
     private static final List<Resource> SEVERAL = List.of(Resource.of("account", "a"), Resource.of("account", "b"));
     private static final Resource EXPORTS = Resource.named("exports");
     private static final Resource CHANGED = Resource.named("changed");
-    private static final Resource AT_WORK = Resource.named("at-work");
-    private static final Resource OF_SHEDLOCK = Resource.named("shedlock");
+    private static final Resource IN_PROGRESS = Resource.named("at-work");
+    private static final Resource SHEDLOCK = Resource.named("shedlock");
 
-    private StoreUnderTest under;
+    private StoreUnderTest fixture;
     private FaultyStore connection;
-    private DistributedLockManager here;
-    private DistributedLockManager there;
+    private DistributedLockManager holderManager;
+    private DistributedLockManager otherManager;
 
     protected abstract StoreUnderTest newStore();
 
     /** Runs the command from the manual that ends the hold of node id {@code box-a} on the lock {@code newsletter}. */
-    protected abstract void endHoldOfNewsletter();
+    protected abstract void endNewsletterHold();
 
     /** Verifies that the store's cleanup of old locks keeps {@code newsletter}, which is held for a year. */
     protected abstract void assertNewsletterIsNotRemoved(Moment now) throws Exception;
 
     @BeforeEach
-    final void makeManagers() {
-        under = newStore();
-        connection = new FaultyStore(under.store());
-        here = manager("box-a", connection);
-        there = manager("box-b", under.store());
+    final void createManagers() {
+        fixture = newStore();
+        connection = new FaultyStore(fixture.store());
+        holderManager = manager("box-a", connection);
+        otherManager = manager("box-b", fixture.store());
     }
 
     @AfterEach
     final void closeManagers() {
-        here.close();
-        there.close();
+        holderManager.close();
+        otherManager.close();
     }
 
     @Test
-    void eachKindOfLockKeepsItsHoldWithoutItsHolder() throws InterruptedException {
-        here.run(NEWSLETTER, HOLDING, lease -> {});
-        here.run(KEYED, HOLDING, lease -> {});
-        here.acquireAll(LockSet.of(SEVERAL, HOLDING)).closeAndWait();
-        here.run(EXPORTS, HOLDING.withPermits(2), lease -> {});
-        here.run(CHANGED, ONCE, lease -> lease.holdFor(HOLD, HOLD));
-        here.acquire(AT_WORK, HOLDING);
-        new CoordinationLockProvider(here)
-                .lock(new LockConfiguration(Instant.now(), OF_SHEDLOCK.name(), Duration.ofMinutes(10), HOLD))
+    void minimumHoldOutlivesItsHolderForEveryKindOfLock() throws InterruptedException {
+        holderManager.run(NEWSLETTER, WITH_MINIMUM_HOLD, lease -> {});
+        holderManager.run(KEYED, WITH_MINIMUM_HOLD, lease -> {});
+        holderManager.acquireAll(LockSet.of(SEVERAL, WITH_MINIMUM_HOLD)).closeAndWait();
+        holderManager.run(EXPORTS, WITH_MINIMUM_HOLD.withPermits(2), lease -> {});
+        holderManager.run(CHANGED, NO_WAIT, lease -> lease.holdFor(HOLD, HOLD));
+        holderManager.acquire(IN_PROGRESS, WITH_MINIMUM_HOLD);
+        new CoordinationLockProvider(holderManager)
+                .lock(new LockConfiguration(Instant.now(), SHEDLOCK.name(), Duration.ofMinutes(10), HOLD))
                 .orElseThrow()
                 .unlock();
         List<Resource> locks =
-                List.of(NEWSLETTER, KEYED, SEVERAL.get(0), SEVERAL.get(1), CHANGED, AT_WORK, OF_SHEDLOCK);
-        cutOff();
+                List.of(NEWSLETTER, KEYED, SEVERAL.get(0), SEVERAL.get(1), CHANGED, IN_PROGRESS, SHEDLOCK);
+        disconnectHolder();
 
-        under.pass(HOLD.minusMillis(20));
+        fixture.pass(HOLD.minusMillis(20));
         for (Resource lock : locks) {
-            assertThat(there.tryAcquire(lock, ONCE)).as("%s", lock).isEmpty();
+            assertThat(otherManager.tryAcquire(lock, NO_WAIT)).as("%s", lock).isEmpty();
         }
-        assertThat(there.tryAcquire(EXPORTS, ONCE.withPermits(2)))
+        assertThat(otherManager.tryAcquire(EXPORTS, NO_WAIT.withPermits(2)))
                 .as("the other permit")
                 .isPresent();
-        assertThat(there.tryAcquire(EXPORTS, ONCE.withPermits(2))).isEmpty();
+        assertThat(otherManager.tryAcquire(EXPORTS, NO_WAIT.withPermits(2))).isEmpty();
 
-        under.pass(Duration.ofMillis(40));
+        fixture.pass(Duration.ofMillis(40));
         for (Resource lock : locks) {
-            assertThat(there.tryAcquire(lock, ONCE)).as("%s", lock).isPresent();
+            assertThat(otherManager.tryAcquire(lock, NO_WAIT)).as("%s", lock).isPresent();
         }
-        assertThat(there.tryAcquire(EXPORTS, ONCE.withPermits(2))).isPresent();
+        assertThat(otherManager.tryAcquire(EXPORTS, NO_WAIT.withPermits(2))).isPresent();
     }
 
     @Test
-    void anOperatorEndsTheHoldOfADeadInstance() throws Exception {
-        Lease dead = here.acquire(NEWSLETTER, ONCE.withMinimumHold(LockOptions.LONGEST));
+    void operatorCanEndTheHoldOfADeadInstance() throws Exception {
+        Lease dead = holderManager.acquire(NEWSLETTER, NO_WAIT.withMinimumHold(LockOptions.LONGEST));
         dead.closeAndWait();
-        cutOff();
-        under.pass(LEASE.multipliedBy(2));
-        assertNewsletterIsNotRemoved(under.time().now());
-        assertThat(there.tryAcquire(NEWSLETTER, ONCE)).isEmpty();
+        disconnectHolder();
+        fixture.pass(LEASE.multipliedBy(2));
+        assertNewsletterIsNotRemoved(fixture.time().now());
+        assertThat(otherManager.tryAcquire(NEWSLETTER, NO_WAIT)).isEmpty();
 
-        endHoldOfNewsletter();
+        endNewsletterHold();
 
-        Optional<Lease> next = there.tryAcquire(NEWSLETTER, ONCE);
+        Optional<Lease> next = otherManager.tryAcquire(NEWSLETTER, NO_WAIT);
         assertThat(next.orElseThrow().token()).isGreaterThan(dead.token());
     }
 
-    private void cutOff() {
+    private void disconnectHolder() {
         connection.onAcquire(Fault.SILENT);
         connection.onRenew(Fault.SILENT);
         connection.onRelease(Fault.SILENT);
@@ -124,9 +124,9 @@ public abstract class MinimumHoldCases {
         return new LockManagerBuilder()
                 .nodeId(nodeId)
                 .store(store)
-                .defaultOptions(ONCE)
-                .timeSource(under.time())
-                .scheduler(under.scheduler())
+                .defaultOptions(NO_WAIT)
+                .timeSource(fixture.time())
+                .scheduler(fixture.scheduler())
                 .build();
     }
 }

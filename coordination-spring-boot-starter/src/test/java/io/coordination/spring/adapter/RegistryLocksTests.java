@@ -27,20 +27,20 @@ class RegistryLocksTests {
     }
 
     @Test
-    void equalNumbersAreOneLock() {
+    void equalNumbersMapToTheSameLock() {
         assertThat(registry.obtain(new BigDecimal("1.50")))
                 .isSameAs(registry.obtain(1.5))
                 .isNotSameAs(registry.obtain(15));
     }
 
     @Test
-    void oneOfTwoThreadsThatWaitForEachOtherLearnsOfTheDeadlock() {
-        CyclicBarrier both = new CyclicBarrier(2);
+    void deadlockFailsExactlyOneOfTwoThreads() {
+        CyclicBarrier barrier = new CyclicBarrier(2);
 
         List<CompletableFuture<Throwable>> transfers = Stream.of(1, 2)
                 .map(from -> CompletableFuture.supplyAsync(
                         () -> catchThrowable(() -> registry.executeLocked(from, () -> {
-                            both.await();
+                            barrier.await();
                             registry.executeLocked(3 - from, () -> {});
                         })),
                         task -> new Thread(task).start()))

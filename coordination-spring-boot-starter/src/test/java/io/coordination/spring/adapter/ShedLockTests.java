@@ -1,9 +1,9 @@
 package io.coordination.spring.adapter;
 
-import static io.coordination.jdbc.CopiesOnAStore.eventually;
+import static io.coordination.jdbc.StoreBackedInstances.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coordination.jdbc.CopiesOnAStore;
+import io.coordination.jdbc.StoreBackedInstances;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.FencingToken;
 import io.coordination.lock.LockManagerBuilder;
@@ -33,7 +33,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 
 class ShedLockTests {
     @RegisterExtension
-    final CopiesOnAStore copies = new CopiesOnAStore();
+    final StoreBackedInstances instances = new StoreBackedInstances();
 
     private final VirtualTime time = new VirtualTime();
     private final DistributedLockManager locks =
@@ -53,7 +53,7 @@ class ShedLockTests {
         }
     }
 
-    static class Before {
+    static class BeforeMigration {
         @Bean
         LockProvider lockProvider(JdbcTemplate jdbc) {
             jdbc.execute(
@@ -62,7 +62,7 @@ class ShedLockTests {
         }
     }
 
-    static class After {
+    static class AfterMigration {
         @Bean
         LockProvider lockProvider(DistributedLockManager locks) {
             return new CoordinationLockProvider(locks);
@@ -70,11 +70,11 @@ class ShedLockTests {
     }
 
     private Invoices start(String store, Class<?> bean, String... arguments) {
-        return copies.start(store, List.of(Invoices.class, bean), arguments).getBean(Invoices.class);
+        return instances.start(store, List.of(Invoices.class, bean), arguments).getBean(Invoices.class);
     }
 
-    private static void assertApart(Invoices one, Invoices other) {
-        for (List<Invoices> pair : List.of(List.of(one, other), List.of(other, one))) {
+    private static void assertMutuallyExclusive(Invoices first, Invoices second) {
+        for (List<Invoices> pair : List.of(List.of(first, second), List.of(second, first))) {
             List<String> ran = new ArrayList<>();
             eventually(() -> {
                 pair.get(0).send(() -> {
@@ -90,23 +90,23 @@ class ShedLockTests {
 
     @ParameterizedTest
     @ValueSource(strings = {"H2", "POSTGRESQL", "REDIS"})
-    void aJobRunsOnOneInstanceAtATime(String store) {
-        assertApart(start(store, After.class), start(store, After.class));
+    void jobRunsOnOneInstanceAtATime(String store) {
+        assertMutuallyExclusive(start(store, AfterMigration.class), start(store, AfterMigration.class));
     }
 
     @Test
-    void sideBySideAnInstanceExcludesTheReleaseBeforeAndTheOneAfter() {
-        Invoices both = start("POSTGRESQL", Before.class, "--coordination.side-by-side=true");
-        assertApart(start("POSTGRESQL", Before.class), both);
-        assertApart(both, start("POSTGRESQL", After.class));
+    void sideBySideModeExcludesOldAndNewReleases() {
+        Invoices sideBySide = start("POSTGRESQL", BeforeMigration.class, "--coordination.side-by-side=true");
+        assertMutuallyExclusive(start("POSTGRESQL", BeforeMigration.class), sideBySide);
+        assertMutuallyExclusive(sideBySide, start("POSTGRESQL", AfterMigration.class));
     }
 
     @Test
-    void aDecoratorOfAnotherBeanTakesOneLease() {
+    void nestedProviderBeansAcquireOnlyOneLease() {
         SideBySide beans = new SideBySide(() -> locks);
-        LockProvider inner = times -> Optional.of(() -> {});
+        LockProvider inner = configuration -> Optional.of(() -> {});
         LockProvider wrapped = (LockProvider) beans.postProcessAfterInitialization(inner, "inner");
-        LockProvider outer = times -> wrapped.lock(times);
+        LockProvider outer = configuration -> wrapped.lock(configuration);
         assertThat(((LockProvider) beans.postProcessAfterInitialization(outer, "outer")).lock(minutes(0, 1)))
                 .isPresent();
         assertThat(provider.lock(minutes(0, 1))).isEmpty();
@@ -124,37 +124,37 @@ class ShedLockTests {
     }
 
     @Test
-    void aLockIsKeptAtLeastForItsTime() {
+    void lockIsKeptUntilLockAtLeastFor() {
         provider.lock(minutes(5, 60)).orElseThrow().unlock();
         assertFreeAfter(5);
     }
 
     @Test
-    void aLockEndsAtItsTimeAndCannotBeExtendedThen() {
-        SimpleLock late = provider.lock(minutes(0, 60)).orElseThrow();
+    void lockExpiresAtLockAtMostForAndCannotBeExtended() {
+        SimpleLock expired = provider.lock(minutes(0, 60)).orElseThrow();
         FencingToken token = provider.lease("job").orElseThrow().token();
         assertFreeAfter(60);
-        assertThat(late.extend(Duration.ofHours(1), Duration.ZERO)).isEmpty();
+        assertThat(expired.extend(Duration.ofHours(1), Duration.ZERO)).isEmpty();
         assertThat(provider.lease("job").orElseThrow().token()).isGreaterThan(token);
     }
 
     @Test
-    void anExpiredLockCannotBeExtendedAlthoughTheTimerIsLate() {
+    void expiredLockCannotBeExtendedWhenTheTimerIsLate() {
         LockProvider withoutTimer = new CoordinationLockProvider(new LockManagerBuilder()
                 .timeSource(time)
                 .scheduler(new VirtualTime())
                 .build());
-        SimpleLock late = withoutTimer
+        SimpleLock expired = withoutTimer
                 .lock(new LockConfiguration(Instant.now(), "job", Duration.ofSeconds(2), Duration.ZERO))
                 .orElseThrow();
         time.advance(Duration.ofSeconds(3));
 
-        assertThat(late.extend(Duration.ofHours(1), Duration.ZERO)).isEmpty();
+        assertThat(expired.extend(Duration.ofHours(1), Duration.ZERO)).isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(ints = {1, 30})
-    void anExtensionCountsFromNow(int minutes) {
+    void extensionIsMeasuredFromNow(int minutes) {
         SimpleLock lock = provider.lock(minutes(0, 10)).orElseThrow();
         time.advance(Duration.ofMinutes(4));
         assertThat(lock.extend(Duration.ofMinutes(minutes), Duration.ZERO)).isPresent();
@@ -162,7 +162,7 @@ class ShedLockTests {
     }
 
     @Test
-    void anExtensionReplacesTheMinimum() {
+    void extensionReplacesTheMinimumHold() {
         provider.lock(minutes(9, 10))
                 .orElseThrow()
                 .extend(Duration.ofMinutes(10), Duration.ofMinutes(2))

@@ -1,11 +1,11 @@
 package io.coordination.spring.adapter;
 
-import static io.coordination.jdbc.CopiesOnAStore.eventually;
+import static io.coordination.jdbc.StoreBackedInstances.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.coordination.jdbc.CopiesOnAStore;
+import io.coordination.jdbc.StoreBackedInstances;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.LockManagerBuilder;
 import io.coordination.lock.Resource;
@@ -48,7 +48,7 @@ import org.springframework.messaging.MessageChannel;
 @SuppressWarnings("LockNotBeforeTry") // Locks are left to expire on purpose
 class SpringIntegrationTests {
     @RegisterExtension
-    final CopiesOnAStore copies = new CopiesOnAStore();
+    final StoreBackedInstances instances = new StoreBackedInstances();
 
     private final VirtualTime time = new VirtualTime();
     private final DistributedLockManager locks =
@@ -63,20 +63,20 @@ class SpringIntegrationTests {
     static class Orders {
         static final SimpleMessageStore PARTS = new SimpleMessageStore();
         static final SimpleMessageStore SORTED = new SimpleMessageStore();
-        static final QueueChannel WHOLE = new QueueChannel();
+        static final QueueChannel AGGREGATED = new QueueChannel();
         final List<String> events = new CopyOnWriteArrayList<>();
 
         @Bean
         IntegrationFlow parts(LockRegistry<?> locks) {
-            return flow -> flow.resequence(each ->
-                            each.lockRegistry(locks).messageStore(SORTED).releasePartialSequences(true))
-                    .aggregate(each -> each.lockRegistry(locks).messageStore(PARTS))
-                    .handle(message -> WHOLE.send(message));
+            return flow -> flow.resequence(candidate ->
+                            candidate.lockRegistry(locks).messageStore(SORTED).releasePartialSequences(true))
+                    .aggregate(candidate -> candidate.lockRegistry(locks).messageStore(PARTS))
+                    .handle(message -> AGGREGATED.send(message));
         }
 
         @Bean
         IntegrationFlow leaderOnly() {
-            return flow -> flow.bridge(each -> each.id("poller").role("polling").autoStartup(false))
+            return flow -> flow.bridge(candidate -> candidate.id("poller").role("polling").autoStartup(false))
                     .nullChannel();
         }
 
@@ -95,7 +95,7 @@ class SpringIntegrationTests {
         }
     }
 
-    static class Before {
+    static class BeforeMigration {
         @Bean
         DefaultLockRepository repository(DataSource database) {
             var schema = new ResourceDatabasePopulator(
@@ -111,7 +111,7 @@ class SpringIntegrationTests {
         }
     }
 
-    static class After {
+    static class AfterMigration {
         @Bean
         LockRegistry<?> orderLocks(DistributedLockManager locks) {
             return new CoordinationLockRegistry(locks, "orderLocks");
@@ -119,17 +119,17 @@ class SpringIntegrationTests {
     }
 
     private ConfigurableApplicationContext start(String store, Class<?> bean, String... arguments) {
-        return copies.start(store, List.of(Orders.class, bean), arguments);
+        return instances.start(store, List.of(Orders.class, bean), arguments);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"POSTGRESQL", "REDIS"})
-    void aResequencerAndAnAggregatorWorkAcrossInstances(String store) {
-        var both = List.of(start(store, After.class), start(store, After.class));
+    void resequencerAndAggregatorWorkAcrossInstances(String store) {
+        var both = List.of(start(store, AfterMigration.class), start(store, AfterMigration.class));
         IntStream.range(0, 2)
-                .mapToObj(which -> CompletableFuture.runAsync(() -> {
-                    for (int part = 1 + which; part <= 100; part += 2) {
-                        both.get(which)
+                .mapToObj(index -> CompletableFuture.runAsync(() -> {
+                    for (int part = 1 + index; part <= 100; part += 2) {
+                        both.get(index)
                                 .getBean("parts.input", MessageChannel.class)
                                 .send(MessageBuilder.withPayload(part)
                                         .setCorrelationId(store)
@@ -140,23 +140,23 @@ class SpringIntegrationTests {
                 }))
                 .toList()
                 .forEach(CompletableFuture::join);
-        assertThat(Orders.WHOLE.clear())
+        assertThat(Orders.AGGREGATED.clear())
                 .singleElement()
-                .satisfies(whole -> assertThat(whole.getPayload())
+                .satisfies(aggregate -> assertThat(aggregate.getPayload())
                         .isEqualTo(IntStream.rangeClosed(1, 100).boxed().toList()));
     }
 
     @Test
-    void endpointsFollowTheLeaderThroughAYieldALossAndAStop() {
-        var first = start("H2", After.class);
+    void endpointsFollowLeadershipChanges() {
+        var first = start("H2", AfterMigration.class);
         awaitLeader(first);
-        var second = start("H2", After.class);
+        var second = start("H2", AfterMigration.class);
         eventually(
                 () -> assertThat(second.getBean(Orders.class).events).contains("OnFailedToAcquireMutexEvent polling"));
         first.getBean(LockRegistryLeaderInitiator.class).getContext().yield();
         eventually(() -> assertThat(first.getBean(Orders.class).events)
                 .containsSubsequence("OnGrantedEvent polling", "OnRevokedEvent polling"));
-        copies.running.remove(0).close();
+        instances.running.remove(0).close();
         awaitLeader(second);
         assertThat(second.getBean(DistributedLockManager.class).revoke(Resource.of("orderLocks", "polling")))
                 .isPresent();
@@ -165,20 +165,20 @@ class SpringIntegrationTests {
     }
 
     private void awaitLeader(ConfigurableApplicationContext leader) {
-        eventually(() -> assertThat(copies.running)
-                .filteredOn(each -> each.getBean(LockRegistryLeaderInitiator.class)
+        eventually(() -> assertThat(instances.running)
+                .filteredOn(candidate -> candidate.getBean(LockRegistryLeaderInitiator.class)
                                 .getContext()
                                 .isLeader()
-                        && each.getBean("poller", AbstractEndpoint.class).isRunning())
+                        && candidate.getBean("poller", AbstractEndpoint.class).isRunning())
                 .containsExactly(leader));
     }
 
     @Test
-    void sideBySideAnInstanceExcludesTheReleaseBeforeAndTheOneAfter() throws InterruptedException {
-        LockRegistry<?> both = start("POSTGRESQL", Before.class, "--coordination.side-by-side=true")
+    void sideBySideModeExcludesOldAndNewReleases() throws InterruptedException {
+        LockRegistry<?> both = start("POSTGRESQL", BeforeMigration.class, "--coordination.side-by-side=true")
                 .getBean(LockRegistry.class);
         assertThat(both.obtain("7")).isSameAs(both.obtain("7"));
-        for (Class<?> release : List.of(Before.class, After.class)) {
+        for (Class<?> release : List.of(BeforeMigration.class, AfterMigration.class)) {
             LockRegistry<?> other = start("POSTGRESQL", release).getBean(LockRegistry.class);
             assertThat((boolean) both.executeLocked("7", () -> {
                         return isFree(other.obtain("7"));
@@ -203,7 +203,7 @@ class SpringIntegrationTests {
     }
 
     @Test
-    void aLockIsReentrantAndBelongsToItsThreadAndKey() {
+    void lockIsReentrantPerThreadAndKey() {
         lock.lock();
         registry.obtain("7").lock();
         lock.unlock();
@@ -218,7 +218,7 @@ class SpringIntegrationTests {
     }
 
     @Test
-    void executeLockedPassesExceptionsOnAndTimesOut() {
+    void executeLockedPropagatesExceptionsAndTimesOut() {
         assertThatThrownBy(() -> registry.executeLocked("7", () -> {
                     Integer.parseInt("x");
                 }))
@@ -230,7 +230,7 @@ class SpringIntegrationTests {
     }
 
     @Test
-    void aLockEndsWithTheMaximumHoldOfItsNameUnlessItIsRenewed() {
+    void lockExpiresAtItsMaximumHoldUnlessRenewed() {
         Duration maximum = locks.optionsFor(Resource.of("orders", "7")).maximumHold();
         lock.lock();
         time.advance(maximum.minusSeconds(1));
@@ -242,28 +242,28 @@ class SpringIntegrationTests {
     }
 
     @Test
-    void theRegistryForVersion6SharesItsLocks() {
-        Lock ofVersion6 = new LeaseLockRegistry(locks, "orders").obtain("7");
+    void version6RegistrySharesTheSameLocks() {
+        Lock version6Lock = new LeaseLockRegistry(locks, "orders").obtain("7");
         lock.lock();
-        assertThat(isFree(ofVersion6)).isFalse();
+        assertThat(isFree(version6Lock)).isFalse();
         lock.unlock();
-        assertThat(isFree(ofVersion6)).isTrue();
+        assertThat(isFree(version6Lock)).isTrue();
     }
 
     @Test
-    void aKeyHasOneLockObjectForAsLongAsItIsReferredTo() {
-        WeakReference<Lock> forgotten = new WeakReference<>(registry.obtain("8"));
+    void lockObjectIsReusedWhileReferenced() {
+        WeakReference<Lock> unreferenced = new WeakReference<>(registry.obtain("8"));
 
         eventually(() -> {
             System.gc();
-            assertThat(forgotten.get()).isNull();
+            assertThat(unreferenced.get()).isNull();
         });
 
         assertThat(registry.obtain("7")).isSameAs(lock).isNotSameAs(registry.obtain("8"));
     }
 
     @Test
-    void aThreadThatWasRefusedNeedNotUnlockBeforeItLocksAgain() {
+    void failedReentryNeedsNoUnlockBeforeLockingAgain() {
         lock.lock();
         assertThat(locks.revoke(Resource.of("orders", "7"))).isPresent();
         assertThat(lock.tryLock()).isFalse();
@@ -275,14 +275,14 @@ class SpringIntegrationTests {
     }
 
     @Test
-    void onlyInterruptibleCallsEndByAnInterrupt() {
+    void onlyInterruptibleCallsRespondToInterrupts() {
         Thread.currentThread().interrupt();
         lock.lock();
         assertThatThrownBy(lock::lockInterruptibly).isInstanceOf(InterruptedException.class);
     }
 
     @Test
-    void conditionsAndKeysWithoutAStableTextAreRefused() {
+    void conditionsAndUnstableKeysAreRejected() {
         assertThatThrownBy(lock::newCondition).isInstanceOf(UnsupportedOperationException.class);
         assertThatIllegalArgumentException().isThrownBy(() -> registry.obtain(new Object()));
     }

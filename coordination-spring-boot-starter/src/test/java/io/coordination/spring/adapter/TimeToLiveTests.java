@@ -24,7 +24,7 @@ class TimeToLiveTests {
     private final DistributedLock lock = registry.obtain("7");
 
     @Test
-    void aLockEndsWithItsTimeToLiveUnlessItIsRenewed() {
+    void lockExpiresAfterItsTimeToLiveUnlessRenewed() {
         lock.lock(Duration.ofSeconds(10));
         time.advance(Duration.ofSeconds(9));
         registry.renewLock("7", Duration.ofHours(1));
@@ -37,7 +37,7 @@ class TimeToLiveTests {
     }
 
     @Test
-    void enteringAfterTheTimeToLiveTakesAFreeLockAnew() {
+    void reentryAfterExpiryReacquiresAFreeLock() {
         lock.lock(Duration.ofSeconds(10));
         FencingToken first = registry.lease("7").orElseThrow().token();
         time.advance(Duration.ofSeconds(11));
@@ -52,7 +52,7 @@ class TimeToLiveTests {
     }
 
     @Test
-    void enteringAfterTheTimeToLiveFailsIfAnotherThreadHasTheLock() {
+    void reentryAfterExpiryFailsIfHeldByAnotherThread() {
         lock.lock(Duration.ofSeconds(10));
         time.advance(Duration.ofSeconds(11));
         CompletableFuture.runAsync(lock::lock).join();
@@ -67,7 +67,7 @@ class TimeToLiveTests {
     }
 
     @Test
-    void withASchedulerItIsRenewedByItself() throws InterruptedException {
+    void lockIsRenewedAutomaticallyWithAScheduler() throws InterruptedException {
         registry.setRenewalTaskScheduler(new SimpleAsyncTaskScheduler());
         assertThat(lock.tryLock(Duration.ZERO, Duration.ofSeconds(1))).isTrue();
         time.advance(Duration.ofHours(1));

@@ -58,21 +58,21 @@ class AheadOfTimeTests {
                 new ClassNameGenerator(ClassName.get(TicketOffice.class)),
                 new FileSystemGeneratedFiles(kind -> generated),
                 hints);
-        new ApplicationContextAotGenerator().processAheadOfTime(unstarted(), context);
+        new ApplicationContextAotGenerator().processAheadOfTime(unrefreshedContext(), context);
         context.writeGeneratedContent();
     }
 
     @Test
-    void theApplicationRunsFromWhatWasGenerated() throws Exception {
+    void applicationRunsFromGeneratedCode() throws Exception {
         compile();
-        List<Path> classPath = new ArrayList<>(OwnClassPath.usual());
+        List<Path> classPath = new ArrayList<>(IsolatedClassPath.testClassPath());
         classPath.add(generated);
-        assertThat(OwnClassPath.call(classPath, TicketOffice.class, "useGenerated"))
+        assertThat(IsolatedClassPath.call(classPath, TicketOffice.class, "useGenerated"))
                 .containsExactly("reserved A12", "refunded 12", "no money for 12", "sold 12", "1 lease in jdbc", "UP");
     }
 
     @Test
-    void propertiesAreBound() {
+    void propertiesHaveReflectionHints() {
         assertThat(records(
                         CoordinationProperties.class,
                         OperationProperties.class,
@@ -84,7 +84,7 @@ class AheadOfTimeTests {
     }
 
     @Test
-    void whatTheEndpointShowsIsWritten() {
+    void endpointResponsesHaveReflectionHints() {
         assertThat(records(
                         CoordinationReport.class,
                         PeerReport.class,
@@ -99,7 +99,7 @@ class AheadOfTimeTests {
     }
 
     @Test
-    void scriptsAreFound() throws IOException {
+    void scriptsHaveResourceHints() throws IOException {
         Path resources = Path.of("src/main/resources");
         try (Stream<Path> scripts = Files.walk(resources.resolve("io")).filter(Files::isRegularFile)) {
             assertThat(scripts.map(resources::relativize).map(Path::toString))
@@ -111,26 +111,26 @@ class AheadOfTimeTests {
     }
 
     @Test
-    void optionalLibrariesAreFound() throws IOException {
-        Pattern lookUp = Pattern.compile("ClassUtils\\.isPresent\\(\\s*\"([^\"]+)\"");
+    void optionalLibrariesHaveReflectionHints() throws IOException {
+        Pattern presenceCheck = Pattern.compile("ClassUtils\\.isPresent\\(\\s*\"([^\"]+)\"");
         try (Stream<Path> files = Files.walk(Path.of("src/main/java")).filter(Files::isRegularFile)) {
             List<String> names = new ArrayList<>();
             for (Path file : files.toList()) {
-                lookUp.matcher(Files.readString(file)).results().forEach(found -> names.add(found.group(1)));
+                presenceCheck.matcher(Files.readString(file)).results().forEach(found -> names.add(found.group(1)));
             }
             // Use only the starter's own hints, not those derived from this application's beans, which other
             // applications may lack
-            RuntimeHints own = new RuntimeHints();
-            new StarterHints().registerHints(own, getClass().getClassLoader());
+            RuntimeHints starterHints = new RuntimeHints();
+            new StarterHints().registerHints(starterHints, getClass().getClassLoader());
             assertThat(names)
                     .isNotEmpty()
                     .allSatisfy(name -> assertThat(REFLECTION.onType(TypeReference.of(name)))
-                            .accepts(own));
+                            .accepts(starterHints));
         }
     }
 
     @Test
-    void failuresAreExplained() {
+    void failureAnalyzerHasReflectionHints() {
         assertThat(REFLECTION
                         .onType(CoordinationFailureAnalyzer.class)
                         .withMemberCategory(MemberCategory.INVOKE_DECLARED_CONSTRUCTORS))
@@ -138,7 +138,7 @@ class AheadOfTimeTests {
     }
 
     /** Returns the application context after its bean definitions are loaded but before any bean is created. */
-    private static GenericApplicationContext unstarted() {
+    private static GenericApplicationContext unrefreshedContext() {
         SpringApplicationRunListener stop = new SpringApplicationRunListener() {
             @Override
             public void contextLoaded(ConfigurableApplicationContext context) {
@@ -153,7 +153,7 @@ class AheadOfTimeTests {
 
     private static void compile() throws IOException {
         List<String> arguments = new ArrayList<>(List.of("-proc:none", "-nowarn", "-d", generated.toString(), "-cp"));
-        arguments.add(Stream.concat(Stream.of(generated), OwnClassPath.usual().stream())
+        arguments.add(Stream.concat(Stream.of(generated), IsolatedClassPath.testClassPath().stream())
                 .map(Path::toString)
                 .collect(Collectors.joining(File.pathSeparator)));
         try (Stream<Path> files = Files.walk(generated)) {

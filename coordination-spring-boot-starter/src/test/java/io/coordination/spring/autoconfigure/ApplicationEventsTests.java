@@ -26,81 +26,81 @@ class ApplicationEventsTests {
     private static final ProcessId SENDER = new ProcessId("box-b", 17);
 
     private final Exception cause = new IllegalArgumentException("no such seat");
-    private final List<Object> heard = new ArrayList<>();
+    private final List<Object> received = new ArrayList<>();
     private final Deque<Runnable> tasks = new ArrayDeque<>();
-    private final ApplicationEvents events = new ApplicationEvents(this::hear, tasks::add);
+    private final ApplicationEvents events = new ApplicationEvents(this::receive, tasks::add);
 
     @Test
-    void whatSomebodyMayHaveToLookAfterIsAnEventOnAnotherThreadInItsOrder() {
+    void eventsArePublishedAsynchronouslyInOrder() {
         MemberLeft left = new MemberLeft(SENDER, MemberLeft.Reason.SILENT, 3, 5);
         MessagesSkipped skipped = new MessagesSkipped(SENDER, 7, 9, false);
 
-        events.deadLetter(letter(1));
+        events.deadLetter(deadLetter(1));
         events.left(left);
         events.skipped(skipped);
-        assertThat(heard).isEmpty();
+        assertThat(received).isEmpty();
 
         tasks.forEach(Runnable::run);
-        assertThat(heard).containsExactly(letter(1), left, skipped);
+        assertThat(received).containsExactly(deadLetter(1), left, skipped);
     }
 
     @Test
-    void aListenerThatFailsDoesNotKeepLaterEventsFromOthers(CapturedOutput output) {
-        events.deadLetter(letter(13));
-        events.deadLetter(letter(14));
+    void failingListenerDoesNotBlockLaterEvents(CapturedOutput output) {
+        events.deadLetter(deadLetter(13));
+        events.deadLetter(deadLetter(14));
 
         tasks.forEach(Runnable::run);
 
-        assertThat(heard).containsExactly(letter(14));
+        assertThat(received).containsExactly(deadLetter(14));
         assertThat(output).contains("A listener failed", "box-b/17#13", "unlucky");
     }
 
     @Test
-    void aFloodIsCutOffAndSaidOnce(CapturedOutput output) {
-        int most = ApplicationEvents.MOST_WAITING_MESSAGES;
-        for (int number = 0; number < most + 3; number++) {
-            events.deadLetter(letter(100 + number));
+    void excessEventsAreDroppedWithOneLogMessage(CapturedOutput output) {
+        int maxPending = ApplicationEvents.MAX_PENDING_MESSAGES;
+        for (int number = 0; number < maxPending + 3; number++) {
+            events.deadLetter(deadLetter(100 + number));
         }
         assertThat(output.toString().split("Event listeners are too slow", -1)).hasSize(2);
 
         tasks.forEach(Runnable::run);
-        assertThat(heard).hasSize(most);
+        assertThat(received).hasSize(maxPending);
 
-        events.deadLetter(letter(1));
+        events.deadLetter(deadLetter(1));
         tasks.removeLast().run();
-        assertThat(heard).hasSize(most + 1);
+        assertThat(received).hasSize(maxPending + 1);
     }
 
     @Test
-    void aRollbackThatDidNotEndInTimeIsAnEventAlsoIfItDidNotFail() {
+    void timedOutRollbackIsPublishedEvenWithoutFailure() {
         events.rolledBack(rollback(false));
         assertThat(tasks).isEmpty();
         events.rolledBack(rollback(true));
         tasks.forEach(Runnable::run);
-        assertThat(heard).containsExactly(new RollbackFailed(rollback(true)));
+        assertThat(received).containsExactly(new RollbackFailed(rollback(true)));
     }
 
     @Test
-    void aRollbackThatDoesNotLeaveIsAnEventAtOnceAndNoneWhenItHasLeft() {
+    void abandonedRollbackIsPublishedImmediatelyAndOnce() {
         events.rollbackAbandoned(rollback(true));
         assertThat(tasks).hasSize(1);
         events.rolledBack(rollback(true));
         tasks.forEach(Runnable::run);
-        assertThat(heard).containsExactly(new RollbackFailed(rollback(true)));
+        assertThat(received).containsExactly(new RollbackFailed(rollback(true)));
     }
 
     private static RollbackReport rollback(boolean timedOut) {
         return new RollbackReport("ship#1", "ship", 1, Duration.ofSeconds(30), timedOut, null);
     }
 
-    private void hear(Object event) {
-        if (event.equals(letter(13))) {
+    private void receive(Object event) {
+        if (event.equals(deadLetter(13))) {
             throw new IllegalStateException("unlucky");
         }
-        heard.add(event);
+        received.add(event);
     }
 
-    private DeadLetter letter(long number) {
+    private DeadLetter deadLetter(long number) {
         return new DeadLetter("board", "seats", new MessageId(SENDER, number), Body.of(new byte[1]), 5, cause);
     }
 }

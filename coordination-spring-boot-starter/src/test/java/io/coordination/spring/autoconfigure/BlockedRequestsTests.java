@@ -48,7 +48,7 @@ class BlockedRequestsTests {
     }
 
     @Test
-    void noLeaseIsLostAndLocksAreObtained() throws Exception {
+    void leasesAreAcquiredAndRenewedWhileBlocked() throws Exception {
         Application.released = new CountDownLatch(1);
         instances.startAll();
         List<CompletableFuture<HttpResponse<String>>> requests = new ArrayList<>();
@@ -86,7 +86,7 @@ class BlockedRequestsTests {
     }
 
     @Test
-    void theHubAnswersNothingAtThePortOfTheApplicationAndTheApplicationNothingAtThatOfTheHub() throws Exception {
+    void hubAndApplicationUseSeparatePorts() throws Exception {
         Application.released = new CountDownLatch(0);
         instances.start("box-a");
 

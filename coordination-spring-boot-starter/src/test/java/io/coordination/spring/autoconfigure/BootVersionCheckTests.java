@@ -18,7 +18,7 @@ class BootVersionCheckTests {
 
     @ParameterizedTest
     @CsvSource({"2.7.18, Spring Boot", "2.1.0.RELEASE, Spring Boot", "3.4.13, Spring Boot", "5.0.0-M1, the starter"})
-    void anUnsupportedVersionIsRefusedInOneSentence(String version, String outdated) {
+    void unsupportedVersionIsRejectedInOneSentence(String version, String outdated) {
         Throwable failure = catchThrowable(() -> BootVersionCheck.check(version));
 
         assertThat(new CoordinationFailureAnalyzer().analyze(failure).getDescription())
@@ -30,14 +30,14 @@ class BootVersionCheckTests {
     @ParameterizedTest
     @NullSource
     @ValueSource(strings = {"3.5.0", "3.5.16.vendor-1", "4.0.0", "4.2.1-SNAPSHOT", "", "unknown"})
-    void aSupportedOrUnknownVersionPassesSilently(String version, CapturedOutput output) {
+    void supportedOrUnknownVersionPassesSilently(String version, CapturedOutput output) {
         BootVersionCheck.check(version);
 
         assertThat(output).doesNotContain("was tested with");
     }
 
     @Test
-    void aNewerMinorVersionPassesWithOneLine(CapturedOutput output) {
+    void newerMinorVersionLogsOneLine(CapturedOutput output) {
         BootVersionCheck.check("4.10.0");
 
         assertThat(output)

@@ -21,7 +21,7 @@ import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactor
 class ClusterNameTests {
     private static final String WARNING = "joins the cluster \"default\"";
 
-    private final ApplicationContextRunner nameless = new ApplicationContextRunner()
+    private final ApplicationContextRunner contextRunner = new ApplicationContextRunner()
             .withPropertyValues("coordination.store=redis")
             .withBean(
                     RedisConnectionFactory.class,
@@ -34,17 +34,17 @@ class ClusterNameTests {
                     DataSourceAutoConfiguration.class));
 
     private void start(String... properties) {
-        nameless.withPropertyValues(properties).run(app -> assertThat(app).hasNotFailed());
+        contextRunner.withPropertyValues(properties).run(app -> assertThat(app).hasNotFailed());
     }
 
     @Test
-    void anApplicationWithoutANameIsWarned(CapturedOutput output) {
+    void missingApplicationNameLogsAWarning(CapturedOutput output) {
         start();
         assertThat(output).containsOnlyOnce(WARNING).contains("Set spring.application.name");
     }
 
     @Test
-    void anEmptyApplicationOfTheTablesIsWarnedAlthoughThereIsAName(CapturedOutput output, @TempDir Path folder) {
+    void emptyJdbcApplicationLogsAWarningDespiteAName(CapturedOutput output, @TempDir Path folder) {
         start(
                 "coordination.store=jdbc",
                 "spring.application.name=shop",
@@ -63,7 +63,7 @@ class ClusterNameTests {
                 "coordination.peers.enabled=false",
                 "coordination.store=jdbc"
             })
-    void thereIsNoWarningWithANameOrWithoutLinksOrOnADatabaseInMemory(String property, CapturedOutput output) {
+    void noWarningWhenNoClusterCanBeJoinedByAccident(String property, CapturedOutput output) {
         start(property);
         assertThat(output).doesNotContain(WARNING);
     }

@@ -24,14 +24,14 @@ final class ConfigurationMetadata {
     }
 
     /** Returns the properties by name, with maps expanded and {@code <name>} in place of each user-defined key. */
-    Map<String, JsonNode> propertiesWithThoseUnderNames() {
+    Map<String, JsonNode> propertiesWithMapsExpanded() {
         Map<String, JsonNode> all = new TreeMap<>();
         properties().forEach((name, property) -> {
-            Map<String, JsonNode> under = propertiesUnderNamesOf(property);
-            if (under.isEmpty()) {
+            Map<String, JsonNode> nested = mapValueProperties(property);
+            if (nested.isEmpty()) {
                 all.put(name, property);
             } else {
-                under.forEach((last, one) -> all.put(name + ".<name>." + last, one));
+                nested.forEach((suffix, nestedProperty) -> all.put(name + ".<name>." + suffix, nestedProperty));
             }
         });
         return all;
@@ -41,7 +41,7 @@ final class ConfigurationMetadata {
      * Returns the properties of each entry of a map. The result is empty if the property is not a map or its values are
      * scalars.
      */
-    Map<String, JsonNode> propertiesUnderNamesOf(JsonNode property) {
+    Map<String, JsonNode> mapValueProperties(JsonNode property) {
         Matcher map = MAP.matcher(property.path("type").asString(""));
         if (!map.matches()) {
             return Map.of();

@@ -37,7 +37,7 @@ class ConfigurationMetadataTests {
     private final ConfigurationMetadata metadata = new ConfigurationMetadata();
 
     @Test
-    void thereIsEveryProperty() {
+    void metadataListsEveryProperty() {
         assertThat(metadata.properties())
                 .containsOnlyKeys(
                         "coordination.election.groups",
@@ -142,7 +142,7 @@ class ConfigurationMetadataTests {
 
     @Test
     void everyPropertyHasATypeAndADescription() {
-        metadata.propertiesWithThoseUnderNames().forEach((name, property) -> {
+        metadata.propertiesWithMapsExpanded().forEach((name, property) -> {
             assertThat(property.path("type").asString("")).as(name).isNotBlank();
             assertThat(property.path("description").asString(""))
                     .as(name)
@@ -154,8 +154,8 @@ class ConfigurationMetadataTests {
     }
 
     @Test
-    void booleansAreDescribedAsQuestions() {
-        metadata.propertiesWithThoseUnderNames().forEach((name, property) -> {
+    void booleanDescriptionsStartWithWhether() {
+        metadata.propertiesWithMapsExpanded().forEach((name, property) -> {
             if (property.path("type").asString("").equals("java.lang.Boolean")) {
                 assertThat(property.path("description").asString("")).as(name).startsWith("Whether ");
             }
@@ -163,7 +163,7 @@ class ConfigurationMetadataTests {
     }
 
     @Test
-    void everyPropertyHasItsDefaultUnlessNotSettingItMeansSomething() {
+    void everyNonOptionalPropertyHasADefault() {
         metadata.properties().forEach((name, property) -> {
             boolean optional = WITHOUT_DEFAULT.contains(name) || name.startsWith("management.");
             assertThat(property.has("defaultValue") || optional).as(name).isTrue();
@@ -171,7 +171,7 @@ class ConfigurationMetadataTests {
     }
 
     @Test
-    void thereAreHintsForNamedLocksAndTopics() {
+    void hintsExistForNamedLocksAndTopics() {
         assertThat(metadata.hints())
                 .contains(
                         "coordination.election.groups.keys",

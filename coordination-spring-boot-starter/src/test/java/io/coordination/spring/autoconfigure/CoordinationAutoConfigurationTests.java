@@ -66,7 +66,7 @@ class CoordinationAutoConfigurationTests {
                     TaskSchedulingAutoConfiguration.class));
 
     @Test
-    void locksCanBeTakenWithoutAnySetting() {
+    void locksWorkWithoutConfiguration() {
         context.run(started -> {
             DistributedLockManager locks = started.getBean(DistributedLockManager.class);
             try (Lease lease = locks.acquire(SEAT)) {
@@ -76,7 +76,7 @@ class CoordinationAutoConfigurationTests {
     }
 
     @Test
-    void leasesAreTakenInTheNameOfTheNode() {
+    void leaseHolderUsesTheConfiguredNodeId() {
         context.withPropertyValues("coordination.node-id=box-a").run(started -> {
             try (Lease lease = started.getBean(DistributedLockManager.class).acquire(SEAT)) {
                 assertThat(lease.holder().process().nodeId()).isEqualTo("box-a");
@@ -87,12 +87,12 @@ class CoordinationAutoConfigurationTests {
     }
 
     @Test
-    void callbacksHaveTheDecoratorAndTheClassLoaderOfTheApplication() {
+    void callbacksUseApplicationDecoratorAndClassLoader() {
         ThreadLocal<String> request = new ThreadLocal<>();
         TaskDecorator decorator = task -> {
-            String mine = request.get();
+            String captured = request.get();
             return () -> {
-                request.set(mine);
+                request.set(captured);
                 task.run();
             };
         };
@@ -107,16 +107,16 @@ class CoordinationAutoConfigurationTests {
                         return request.get() + " with " + Thread.currentThread().getContextClassLoader();
                     });
             request.remove();
-            Thread elsewhere = new Thread(first::close);
-            elsewhere.setContextClassLoader(ClassLoader.getPlatformClassLoader());
-            elsewhere.start();
+            Thread otherThread = new Thread(first::close);
+            otherThread.setContextClassLoader(ClassLoader.getPlatformClassLoader());
+            otherThread.start();
 
             assertThat(second.get()).isEqualTo("mine with " + getClass().getClassLoader());
         });
     }
 
     @Test
-    void aNamedLockTakesFromAllLocksWhatItDoesNotSet() {
+    void namedLockInheritsUnsetOptions() {
         context.withPropertyValues(
                         "coordination.locks.lease=45s",
                         "coordination.locks.maximum-hold=1m",
@@ -125,19 +125,19 @@ class CoordinationAutoConfigurationTests {
                         "coordination.locks.names.[Order.ship].renew=false")
                 .run(started -> {
                     DistributedLockManager locks = started.getBean(DistributedLockManager.class);
-                    LockOptions all = locks.optionsFor(Resource.named("other"));
-                    assertThat(all)
+                    LockOptions globalOptions = locks.optionsFor(Resource.named("other"));
+                    assertThat(globalOptions)
                             .isEqualTo(LockOptions.defaults()
                                     .withLease(Duration.ofSeconds(45))
                                     .withMaximumHold(Duration.ofMinutes(1)));
                     assertThat(locks.optionsFor(SEAT))
-                            .isEqualTo(all.withLease(Duration.ofSeconds(5)).withOnLost(OnLost.INTERRUPT));
-                    assertThat(locks.optionsFor(Resource.named("Order.ship"))).isEqualTo(all.withRenew(false));
+                            .isEqualTo(globalOptions.withLease(Duration.ofSeconds(5)).withOnLost(OnLost.INTERRUPT));
+                    assertThat(locks.optionsFor(Resource.named("Order.ship"))).isEqualTo(globalOptions.withRenew(false));
                 });
     }
 
     @Test
-    void aNamedLockMaySetEveryOption() {
+    void namedLockCanOverrideEveryOption() {
         context.withPropertyValues(
                         "coordination.locks.names.seat.lease=1s",
                         "coordination.locks.names.seat.wait-at-most=0s",
@@ -161,7 +161,7 @@ class CoordinationAutoConfigurationTests {
     }
 
     @Test
-    void aNameWithADotThatIsNotInBracketsIsRefused() {
+    void dottedNameWithoutBracketsIsRejected() {
         context.withPropertyValues("coordination.locks.names.order.ship.lease=5s")
                 .run(failed -> assertThat(failed)
                         .getFailure()
@@ -171,7 +171,7 @@ class CoordinationAutoConfigurationTests {
     }
 
     @Test
-    void aLostLeaseIsAnApplicationEvent() {
+    void lostLeasePublishesAnApplicationEvent() {
         CompletableFuture<LeaseLoss> event = new CompletableFuture<>();
         context.withInitializer(application -> application.addApplicationListener(
                         ApplicationListener.forPayload((LeaseLoss loss) -> event.complete(loss))))
@@ -183,10 +183,10 @@ class CoordinationAutoConfigurationTests {
     }
 
     @Test
-    void withoutANodeIdTheMachineNamesTheNode() {
+    void nodeIdDefaultsToTheMachineName() {
         context.run(
                 started -> assertThat(started.getBean(CoordinationNode.class).id())
-                        .isEqualTo(NodeName.ofThisMachine(System.getenv())));
+                        .isEqualTo(NodeName.localHostName(System.getenv())));
     }
 
     @Test
@@ -221,7 +221,7 @@ class CoordinationAutoConfigurationTests {
     }
 
     @Test
-    void aManagerOfTheApplicationTakesThePlaceOfOurs() {
+    void customManagerReplacesTheDefault() {
         context.withUserConfiguration(OwnManager.class).run(started -> {
             assertThat(started).hasSingleBean(DistributedLockManager.class).doesNotHaveBean(LeaseStore.class);
             assertThat(started.getBean(DistributedLockManager.class)).isSameAs(started.getBean("ownManager"));
@@ -230,24 +230,24 @@ class CoordinationAutoConfigurationTests {
     }
 
     @Test
-    void aStoreOfTheApplicationArbitrates() {
+    void customStoreIsUsed() {
         context.withUserConfiguration(OwnStore.class).run(started -> {
             RecordingStore store = started.getBean(RecordingStore.class);
             started.getBean(DistributedLockManager.class).acquire(SEAT).close();
-            assertThat(store.asked).containsExactly(SEAT);
+            assertThat(store.requested).containsExactly(SEAT);
             assertThat(started.getBean(CoordinationNode.class).store()).isEqualTo("RecordingStore");
         });
     }
 
     @Test
-    void wakeUpsOfTheApplicationAreHeard() {
+    void customWakeUpsAreSubscribed() {
         context.withUserConfiguration(OwnStore.class, OwnWakeUps.class)
                 .run(started -> assertThat(started.getBean(RecordingWakeUps.class).subscribed)
                         .isTrue());
     }
 
     @Test
-    void everyObserverOfTheApplicationIsTold() {
+    void everyObserverBeanIsNotified() {
         context.withUserConfiguration(TwoObservers.class).run(started -> {
             started.getBean(DistributedLockManager.class).acquire(SEAT).close();
             assertThat(started.getBean("first", EndedLeases.class).seen).hasSize(1);
@@ -256,7 +256,7 @@ class CoordinationAutoConfigurationTests {
     }
 
     @Test
-    void twoStoresAreRefusedInWords() {
+    void twoStoresFailWithAnExplanation() {
         context.withUserConfiguration(TwoStores.class).run(started -> {
             assertThat(started).hasFailed();
             assertThat(new CoordinationFailureAnalyzer().analyze(started.getStartupFailure()))
@@ -268,7 +268,7 @@ class CoordinationAutoConfigurationTests {
     }
 
     @Test
-    void twoStoresStopALazyApplicationAsWell(CapturedOutput output) {
+    void twoStoresFailStartupWithLazyInitialization(CapturedOutput output) {
         SpringApplication application = new SpringApplication(CoordinationAutoConfiguration.class, TwoStores.class);
         application.setWebApplicationType(WebApplicationType.NONE);
 
@@ -279,16 +279,16 @@ class CoordinationAutoConfigurationTests {
     }
 
     @Test
-    void ofTwoStoresThePrimaryOneArbitrates() {
+    void primaryStoreIsUsed() {
         context.withUserConfiguration(OnePrimaryOfTwoStores.class).run(started -> {
             started.getBean(DistributedLockManager.class).acquire(SEAT).close();
-            assertThat(started.getBean("one", RecordingStore.class).asked).isEmpty();
-            assertThat(started.getBean("two", RecordingStore.class).asked).containsExactly(SEAT);
+            assertThat(started.getBean("one", RecordingStore.class).requested).isEmpty();
+            assertThat(started.getBean("two", RecordingStore.class).requested).containsExactly(SEAT);
         });
     }
 
     @Test
-    void oneLineWarnsThatCoordinationIsLimitedToThisJvm(CapturedOutput output) {
+    void defaultStoreLogsOneSingleJvmWarning(CapturedOutput output) {
         context.run(started -> assertThat(output.toString().lines().filter(line -> line.contains("WARN")))
                 .singleElement()
                 .asString()
@@ -296,21 +296,21 @@ class CoordinationAutoConfigurationTests {
     }
 
     @Test
-    void nobodyIsWarnedWhoChoseTheLocalStore(CapturedOutput output) {
+    void explicitLocalStoreLogsNoWarning(CapturedOutput output) {
         context.withPropertyValues("coordination.store=local")
                 .run(started -> assertThat(started).hasNotFailed());
         assertThat(output).doesNotContain("limited to this JVM");
     }
 
     @Test
-    void nobodyIsWarnedWhoHasAStore(CapturedOutput output) {
+    void customStoreLogsNoWarning(CapturedOutput output) {
         context.withUserConfiguration(OwnStore.class)
                 .run(started -> assertThat(started).hasNotFailed());
         assertThat(output).doesNotContain("limited to this JVM");
     }
 
     @Test
-    void theExecutorAndTheSchedulerOfSpringBootStay() {
+    void bootExecutorAndSchedulerAreRetained() {
         context.withUserConfiguration(Scheduling.class).run(started -> {
             assertThat(started.getBeanNamesForType(Executor.class))
                     .containsExactlyInAnyOrder("applicationTaskExecutor", "taskScheduler");
@@ -319,7 +319,7 @@ class CoordinationAutoConfigurationTests {
     }
 
     @Test
-    void callbacksRunOnVirtualThreadsWhereTheJdkHasThemAndTheApplicationEnablesThem() {
+    void callbacksUseVirtualThreadsWhenEnabled() {
         context.withPropertyValues(
                         "spring.threads.virtual.enabled=true",
                         "coordination.locks.lease=50ms",
@@ -336,7 +336,7 @@ class CoordinationAutoConfigurationTests {
     }
 
     @Test
-    void leasesOutliveAPauseOfTheContext() {
+    void leasesSurviveAContextRestart() {
         context.run(started -> {
             ConfigurableApplicationContext running = started.getSourceApplicationContext();
             DistributedLockManager locks = started.getBean(DistributedLockManager.class);
@@ -350,18 +350,18 @@ class CoordinationAutoConfigurationTests {
     }
 
     @Test
-    void aClosedContextLeavesAManagerThatRefuses() {
-        AtomicReference<DistributedLockManager> left = new AtomicReference<>();
-        context.run(started -> left.set(started.getBean(DistributedLockManager.class)));
+    void managerRejectsRequestsAfterContextIsClosed() {
+        AtomicReference<DistributedLockManager> closedManager = new AtomicReference<>();
+        context.run(started -> closedManager.set(started.getBean(DistributedLockManager.class)));
 
-        assertThatThrownBy(() -> left.get().acquire(SEAT))
+        assertThatThrownBy(() -> closedManager.get().acquire(SEAT))
                 .isInstanceOfSatisfying(
                         LockNotAcquiredException.class,
                         e -> assertThat(e.reason()).isEqualTo(LockNotAcquiredException.Reason.SHUT_DOWN));
     }
 
     @Test
-    void noThreadOutlivesTheContextEvenIfALeaseIsNeverReleased() {
+    void noThreadOutlivesTheContextDespiteAHeldLease() {
         // Previously closed contexts may still start threads. The threads of this context are identified by the group
         // that they inherit.
         ThreadGroup group = new ThreadGroup("application");
@@ -389,7 +389,7 @@ class CoordinationAutoConfigurationTests {
 
     static final class RecordingStore implements LeaseStore {
 
-        final List<Resource> asked = new CopyOnWriteArrayList<>();
+        final List<Resource> requested = new CopyOnWriteArrayList<>();
         private final LocalLeaseStore local;
 
         RecordingStore(TimeSource time) {
@@ -398,7 +398,7 @@ class CoordinationAutoConfigurationTests {
 
         @Override
         public void acquire(LeaseRequest request, Consumer<? super AcquireAnswer> reply) {
-            asked.add(request.resource());
+            requested.add(request.resource());
             local.acquire(request, reply);
         }
 

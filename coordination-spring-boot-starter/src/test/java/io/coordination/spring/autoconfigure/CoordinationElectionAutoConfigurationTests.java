@@ -61,7 +61,7 @@ class CoordinationElectionAutoConfigurationTests {
     }
 
     @Test
-    void aSingleInstanceLeadsEveryGroupAndSaysSo() {
+    void singleInstanceLeadsAndReportsEveryGroup() {
         context.run(started -> {
             InstanceCoordinator coordinator = awaitLeader(started);
             String term = coordinator.leadership("expiry").orElseThrow().term().toString();
@@ -107,7 +107,7 @@ class CoordinationElectionAutoConfigurationTests {
     }
 
     @Test
-    void aPausedContextLeavesLeadershipToOthersUntilItGoesOn() {
+    void pausedContextGivesUpLeadershipUntilRestarted() {
         context.run(started -> {
             InstanceCoordinator coordinator = awaitLeader(started);
             ConfigurableApplicationContext app = started.getSourceApplicationContext();
@@ -121,35 +121,35 @@ class CoordinationElectionAutoConfigurationTests {
 
     @ParameterizedTest
     @CsvSource({"true, true, true", "true, false, true", "false, true, true", "false, false, false"})
-    void whoeverMayLeadOrListensGoesOnRunning(boolean mayLead, boolean listens, boolean runs) {
-        Set<Thread> before = keepAlive();
+    void candidatesAndListenersKeepTheJvmAlive(boolean mayLead, boolean listens, boolean keepsRunning) {
+        Set<Thread> before = keepAliveThreads();
         context.withPropertyValues("coordination.election.groups.expiry.may-lead=" + mayLead)
-                .withUserConfiguration(listens ? News.class : Object.class)
+                .withUserConfiguration(listens ? SeatListener.class : Object.class)
                 .run(started -> {
-                    assertThat(keepAlive().size() > before.size()).isEqualTo(runs);
+                    assertThat(keepAliveThreads().size() > before.size()).isEqualTo(keepsRunning);
                     started.getSourceApplicationContext().pause();
-                    await().until(() -> keepAlive().size() == before.size());
+                    await().until(() -> keepAliveThreads().size() == before.size());
                     started.getSourceApplicationContext().restart();
-                    assertThat(keepAlive().size() > before.size()).isEqualTo(runs);
+                    assertThat(keepAliveThreads().size() > before.size()).isEqualTo(keepsRunning);
                 });
-        await().until(() -> keepAlive().equals(before));
+        await().until(() -> keepAliveThreads().equals(before));
     }
 
     /** Returns the starter's non-daemon threads. The JVM exits when only daemon threads remain. */
-    private static Set<Thread> keepAlive() {
+    private static Set<Thread> keepAliveThreads() {
         return Thread.getAllStackTraces().keySet().stream()
                 .filter(thread -> thread.getName().startsWith("coordination-") && !thread.isDaemon())
                 .collect(Collectors.toSet());
     }
 
-    static class News {
+    static class SeatListener {
 
         @CausalListener("seats")
         public void on(String seat) {}
     }
 
     @Test
-    void listenersThatAreBeansAreTold() {
+    void listenerBeansAreNotified() {
         CompletableFuture<String> elected = new CompletableFuture<>();
         context.withBean(LeadershipListener.class, () -> new LeadershipListener() {
                     @Override
@@ -161,59 +161,59 @@ class CoordinationElectionAutoConfigurationTests {
     }
 
     @Test
-    void aListenerThatHangsDoesNotHoldUpTheEventsOfOtherGroups() {
+    void hangingListenerDoesNotBlockOtherGroups() {
         CountDownLatch end = new CountDownLatch(1);
-        List<String> heard = new CopyOnWriteArrayList<>();
+        List<String> received = new CopyOnWriteArrayList<>();
         context.withPropertyValues("coordination.election.groups.reports.priority=0")
                 .withInitializer(app -> app.addApplicationListener(event -> {
-                    if (event instanceof PayloadApplicationEvent<?> news) {
-                        if (news.getPayload() instanceof LeadershipGranted granted) {
-                            heard.add("granted " + granted.leadership().group());
+                    if (event instanceof PayloadApplicationEvent<?> payloadEvent) {
+                        if (payloadEvent.getPayload() instanceof LeadershipGranted granted) {
+                            received.add("granted " + granted.leadership().group());
                             if (granted.leadership().group().equals("expiry")) {
-                                awaitEnd(end);
+                                awaitLatch(end);
                             }
-                        } else if (news.getPayload() instanceof LeadershipRevoked revoked) {
-                            heard.add("revoked " + revoked.leadership().group());
+                        } else if (payloadEvent.getPayload() instanceof LeadershipRevoked revoked) {
+                            received.add("revoked " + revoked.leadership().group());
                         }
                     }
                 }))
                 .run(started -> {
                     InstanceCoordinator coordinator = awaitLeader(started);
-                    await().until(() -> heard.containsAll(List.of("granted expiry", "granted reports")));
+                    await().until(() -> received.containsAll(List.of("granted expiry", "granted reports")));
                     coordinator.stepDown("reports");
-                    await().until(() -> heard.contains("revoked reports"));
+                    await().until(() -> received.contains("revoked reports"));
                     end.countDown();
                 });
     }
 
     @Test
-    void theEndOfATermOvertakesASlowListenerAtShutdownAndIsHeardLast() {
-        CountDownLatch inside = new CountDownLatch(1);
+    void revocationAtShutdownOvertakesASlowListener() {
+        CountDownLatch entered = new CountDownLatch(1);
         CountDownLatch revoked = new CountDownLatch(1);
-        List<String> heard = new CopyOnWriteArrayList<>();
+        List<String> received = new CopyOnWriteArrayList<>();
         context.withPropertyValues("coordination.election.groups.expiry.stop-within=20s")
                 .withInitializer(app -> {
                     app.addApplicationListener(ApplicationListener.forPayload(event -> {
                         if (event instanceof LeadershipGranted) {
-                            inside.countDown();
-                            awaitEnd(revoked);
+                            entered.countDown();
+                            awaitLatch(revoked);
                         }
                     }));
                     app.addApplicationListener(ApplicationListener.forPayload(event -> {
                         if (event instanceof LeadershipGranted) {
-                            heard.add("granted");
+                            received.add("granted");
                         } else if (event instanceof LeadershipRevoked) {
-                            heard.add("revoked");
+                            received.add("revoked");
                             revoked.countDown();
                         }
                     }));
                 })
-                .run(started -> inside.await());
+                .run(started -> entered.await());
 
-        assertThat(heard).containsExactly("revoked", "granted", "revoked");
+        assertThat(received).containsExactly("revoked", "granted", "revoked");
     }
 
-    private static void awaitEnd(CountDownLatch end) {
+    private static void awaitLatch(CountDownLatch end) {
         try {
             end.await();
         } catch (InterruptedException e) {
@@ -222,8 +222,8 @@ class CoordinationElectionAutoConfigurationTests {
     }
 
     @Test
-    void whatCannotWorkIsSaidAtOnce() {
-        context.withBean(Wrong.class)
+    void invalidLeaderMethodsFailStartup() {
+        context.withBean(InvalidLeaderMethods.class)
                 .run(started -> assertThat(started)
                         .getFailure()
                         .hasMessageContaining("a group named \"expirry\"; its groups are [expiry]")
@@ -234,7 +234,7 @@ class CoordinationElectionAutoConfigurationTests {
     }
 
     @Test
-    void aGroupWithAValueInPlaceOfPropertiesIsRefused() {
+    void scalarValueForAGroupIsRejected() {
         context.withPropertyValues("coordination.election.groups.other=high")
                 .run(started -> assertThat(started)
                         .getFailure()
@@ -243,7 +243,7 @@ class CoordinationElectionAutoConfigurationTests {
     }
 
     @Test
-    void wrongPropertiesAreNamed() {
+    void invalidPropertiesAreReportedByName() {
         context.withPropertyValues(
                         "coordination.election.groups.expiry.priority=1001",
                         "coordination.election.groups.other.lease=1ms",
@@ -256,7 +256,7 @@ class CoordinationElectionAutoConfigurationTests {
                         .hasMessageContaining("window must be from PT0.01S"));
     }
 
-    static class Wrong {
+    static class InvalidLeaderMethods {
 
         @LeaderOnly("expirry")
         public void misspelled() {}

@@ -49,7 +49,7 @@ class CoordinationMessagesAutoConfigurationTests {
             .withBean(CrossInstanceSynchronizer.class, () -> synchronizer);
 
     @Test
-    void whoeverSubscribesDoesSoBeforeTheStartAndTheEndIsThatOfTheApplication() {
+    void synchronizerFollowsTheApplicationLifecycle() {
         context.withUserConfiguration(Subscribers.class).run(started -> {
             assertThat(synchronizer.calls()).containsExactly("subscribe annotated", "subscribe bean", "start");
             assertThat(synchronizer.status().state()).isEqualTo(State.JOINED);
@@ -66,7 +66,7 @@ class CoordinationMessagesAutoConfigurationTests {
     }
 
     @Test
-    void whileTheApplicationEndsMessagesEndAfterOperationsAndBeforeLocks() {
+    void messagesStopAfterOperationsAndBeforeLocks() {
         assertThat(new int[] {Phases.PEERS, Phases.LOCKS, Phases.MESSAGES, Phases.OPERATIONS})
                 .isSorted();
         context.run(started -> assertThat(started.getBean("coordinationMessagesLifecycle", SmartLifecycle.class)
@@ -76,7 +76,7 @@ class CoordinationMessagesAutoConfigurationTests {
 
     @Test
     @ExtendWith(OutputCaptureExtension.class)
-    void whatIsProbablyNotMeantIsSaidOnce(CapturedOutput output) {
+    void likelyMisconfigurationsAreLoggedOnce(CapturedOutput output) {
         context.withPropertyValues("coordination.store=jdbc")
                 .withBean(LeaseStore.class, () -> new LocalLeaseStore(new SystemTimeSource()))
                 .withBean(
@@ -99,7 +99,7 @@ class CoordinationMessagesAutoConfigurationTests {
     record Paid(int amount) {}
 
     @Test
-    void settingsOfATopicGoBeforeWhatTheCodeSays() {
+    void topicPropertiesOverrideOptionsInCode() {
         context.withUserConfiguration(Subscribers.class)
                 .withPropertyValues(
                         "coordination.messages.topics.seats.attempts=9",
@@ -117,7 +117,7 @@ class CoordinationMessagesAutoConfigurationTests {
     }
 
     @Test
-    void aSynchronizerOfTheApplicationHasToBeToldHowTopicsPublish() {
+    void publishPropertyIsRejectedWithACustomSynchronizer() {
         context.withPropertyValues("coordination.messages.topics.seats.publish=after-commit")
                 .run(started -> assertThat(started)
                         .getFailure()
@@ -126,7 +126,7 @@ class CoordinationMessagesAutoConfigurationTests {
     }
 
     @Test
-    void aTopicWithADotThatIsNotInBracketsIsRefused() {
+    void dottedTopicWithoutBracketsIsRejected() {
         context.withPropertyValues("coordination.messages.topics.seats.sold.timeout=7s")
                 .run(started -> assertThat(started)
                         .getFailure()
@@ -135,11 +135,11 @@ class CoordinationMessagesAutoConfigurationTests {
     }
 
     @Test
-    void ofSeveralSynchronizersOneHasToBePrimaryIfAnybodySubscribes() {
-        ApplicationContextRunner two = context.withBean("other", FakeSynchronizer.class);
+    void subscribersRequireAPrimarySynchronizer() {
+        ApplicationContextRunner twoSynchronizers = context.withBean("other", FakeSynchronizer.class);
 
-        two.run(started -> assertThat(started).hasNotFailed());
-        two.withUserConfiguration(Subscribers.class)
+        twoSynchronizers.run(started -> assertThat(started).hasNotFailed());
+        twoSynchronizers.withUserConfiguration(Subscribers.class)
                 .run(started -> assertThat(started)
                         .getFailure()
                         .rootCause()
@@ -147,20 +147,20 @@ class CoordinationMessagesAutoConfigurationTests {
     }
 
     @Test
-    void ofBothGenerationsOfJacksonThatOfSpringBootWritesPayloads() {
+    void bootJacksonVersionIsPreferredForPayloads() {
         String expected = SpringBootVersion.getVersion().startsWith("3.") ? "row-number" : "row_number";
 
         assertPropertyIsNamed(expected, context);
     }
 
     @Test
-    void theOnlyGenerationOfJacksonWritesPayloads() {
+    void onlyAvailableJacksonVersionWritesPayloads() {
         assertPropertyIsNamed("row-number", context.withClassLoader(new FilteredClassLoader("tools.jackson")));
         assertPropertyIsNamed("row_number", context.withClassLoader(new FilteredClassLoader(ObjectMapper.class)));
     }
 
     @Test
-    void theCodecOfJackson3CanBeInjectedByItsClass() {
+    void jackson3CodecCanBeInjectedByClass() {
         context.withClassLoader(new FilteredClassLoader(ObjectMapper.class))
                 .run(started -> assertThat(started).hasSingleBean(JsonPayloadCodec.class));
     }
@@ -182,19 +182,19 @@ class CoordinationMessagesAutoConfigurationTests {
     }
 
     @Test
-    void withoutAMapperThereAreTextsAndBytes() {
+    void plainCodecIsUsedWithoutJackson() {
         context.withClassLoader(new FilteredClassLoader("tools.jackson", "com.fasterxml.jackson"))
                 .run(started -> assertThat(started).getBean(PayloadCodec.class).isInstanceOf(PlainPayloadCodec.class));
     }
 
     @Test
-    void aCodecOfTheApplicationTakesThePlaceOfOurs() {
+    void customCodecReplacesTheDefault() {
         context.withBean("own", PlainPayloadCodec.class)
                 .run(started -> assertThat(started).getBean(PayloadCodec.class).isSameAs(started.getBean("own")));
     }
 
     @Test
-    void theSynchronizerIsThereBeforeAnyLinkIsOpened() {
+    void synchronizerIsCreatedBeforeAnyLinkOpens() {
         List<String> order = new ArrayList<>();
         new ApplicationContextRunner()
                 .withPropertyValues(
@@ -206,7 +206,7 @@ class CoordinationMessagesAutoConfigurationTests {
                         CoordinationAutoConfiguration.class,
                         CoordinationMessagesAutoConfiguration.class,
                         AnnotatedMethodsAutoConfiguration.class))
-                .withBean(Transport.class, () -> new Listening(() -> order.add("listens")))
+                .withBean(Transport.class, () -> new StubTransport(() -> order.add("listens")))
                 .withBean(CrossInstanceSynchronizer.class, () -> {
                     order.add("synchronizer");
                     return synchronizer;
@@ -221,11 +221,11 @@ class CoordinationMessagesAutoConfigurationTests {
     }
 
     /** A transport that reports when it starts listening and never receives a connection. */
-    private record Listening(Runnable begins) implements Transport {
+    private record StubTransport(Runnable onListen) implements Transport {
 
         @Override
         public void listen(Acceptor acceptor) {
-            begins.run();
+            onListen.run();
         }
 
         @Override

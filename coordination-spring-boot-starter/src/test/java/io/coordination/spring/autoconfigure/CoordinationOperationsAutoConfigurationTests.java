@@ -66,7 +66,7 @@ class CoordinationOperationsAutoConfigurationTests {
                     TaskSchedulingAutoConfiguration.class));
 
     @Test
-    void operationsCanBeRunWithoutAnySetting() {
+    void operationsWorkWithoutConfiguration() {
         context.run(started -> {
             String result =
                     started.getBean(AtomicOperationExecutor.class).execute(Operation.of("ship", running -> "shipped"));
@@ -75,7 +75,7 @@ class CoordinationOperationsAutoConfigurationTests {
     }
 
     @Test
-    void anApplicationThatUsesNoOperationsHasNoThreadOfThem() {
+    void unusedExecutorStartsNoThreads() {
         // Previously closed contexts may still start threads. The threads of this context are identified by the group
         // that they inherit.
         ThreadGroup group = new ThreadGroup("application");
@@ -107,7 +107,7 @@ class CoordinationOperationsAutoConfigurationTests {
     }
 
     @Test
-    void anExecutorOfTheApplicationTakesThePlaceOfOurs() {
+    void customExecutorReplacesTheDefault() {
         context.withUserConfiguration(OwnExecutor.class).run(started -> {
             assertThat(started).hasSingleBean(AtomicOperationExecutor.class).hasSingleBean(OperationsView.class);
             assertThat(started.getBean(AtomicOperationExecutor.class)).isSameAs(started.getBean("ownExecutor"));
@@ -115,21 +115,21 @@ class CoordinationOperationsAutoConfigurationTests {
     }
 
     @Test
-    void severalExecutorsOfTheApplicationAreShutDownWithIt() {
-        List<AtomicOperationExecutor> left = new CopyOnWriteArrayList<>();
+    void allExecutorBeansShutDownWithTheContext() {
+        List<AtomicOperationExecutor> executors = new CopyOnWriteArrayList<>();
         context.withUserConfiguration(TwoExecutors.class).run(started -> {
             assertThat(started).doesNotHaveBean(OperationsView.class);
-            left.addAll(started.getBeansOfType(AtomicOperationExecutor.class).values());
+            executors.addAll(started.getBeansOfType(AtomicOperationExecutor.class).values());
         });
 
-        assertThat(left)
+        assertThat(executors)
                 .hasSize(2)
-                .allSatisfy(each -> assertThatThrownBy(() -> each.submit(Operation.of("ship", running -> "shipped")))
+                .allSatisfy(executor -> assertThatThrownBy(() -> executor.submit(Operation.of("ship", running -> "shipped")))
                         .isInstanceOf(OperationRejectedException.class));
     }
 
     @Test
-    void anOperationWithALockHoldsALeaseOfTheApplication() {
+    void lockedOperationUsesTheApplicationLockManager() {
         context.run(started -> {
             DistributedLockManager locks = started.getBean(DistributedLockManager.class);
             Operation<String> ship = Operation.of("ship", running -> {
@@ -145,19 +145,19 @@ class CoordinationOperationsAutoConfigurationTests {
     }
 
     @Test
-    void everyObserverOfTheApplicationIsTold() {
+    void everyObserverBeanIsNotified() {
         context.withUserConfiguration(OwnObserver.class).run(started -> {
             started.getBean(AtomicOperationExecutor.class)
                     .submit(Operation.of("ship", running -> "shipped"))
                     .settled()
                     .join();
             await().untilAsserted(
-                            () -> assertThat(started.getBean(Ended.class).names).containsExactly("ship"));
+                            () -> assertThat(started.getBean(SettledOperations.class).names).containsExactly("ship"));
         });
     }
 
     @Test
-    void surroundingsOfTheApplicationAreInsideOurs() {
+    void customSurroundingsRunInsideTheBuiltInOnes() {
         context.withUserConfiguration(OwnSurroundings.class).run(started -> {
             started.getBean(AtomicOperationExecutor.class)
                     .submit(Operation.of("ship", running -> "shipped"))
@@ -168,7 +168,7 @@ class CoordinationOperationsAutoConfigurationTests {
     }
 
     @Test
-    void anOperationRunsInTheObservationAndWithTheLogKeysOfItsOwn() {
+    void operationHasItsOwnObservationAndLogKeys() {
         ObservationRegistry observations = ObservationRegistry.create();
         observations.observationConfig().observationHandler(supports -> true);
         context.withBean(ObservationRegistry.class, () -> observations).run(started -> {
@@ -190,15 +190,15 @@ class CoordinationOperationsAutoConfigurationTests {
     }
 
     @Test
-    void aRegistryOfObservationsMayNeedTheExecutor() {
-        context.withUserConfiguration(NeedyObservations.class).run(started -> {
+    void observationRegistryCanDependOnTheExecutor() {
+        context.withUserConfiguration(ExecutorDependentObservations.class).run(started -> {
             assertThat(started).hasNotFailed();
             started.getBean(AtomicOperationExecutor.class).execute(Operation.of("ship", running -> "shipped"));
         });
     }
 
     @Test
-    void aFailedRollbackIsAnApplicationEvent() {
+    void failedRollbackPublishesAnApplicationEvent() {
         CompletableFuture<RollbackFailed> event = new CompletableFuture<>();
         context.withInitializer(application -> application.addApplicationListener(
                         ApplicationListener.forPayload((RollbackFailed failed) -> event.complete(failed))))
@@ -219,49 +219,49 @@ class CoordinationOperationsAutoConfigurationTests {
     }
 
     @Test
-    void aStallIsAnApplicationEvent() {
+    void stallPublishesAnApplicationEvent() {
         CompletableFuture<OperationsStalled> event = new CompletableFuture<>();
-        CountDownLatch go = new CountDownLatch(1);
+        CountDownLatch release = new CountDownLatch(1);
         context.withPropertyValues("coordination.operations.stall-threshold=50ms")
                 .withInitializer(application -> application.addApplicationListener(
                         ApplicationListener.forPayload((OperationsStalled stalled) -> event.complete(stalled))))
                 .run(started -> {
                     AtomicOperationExecutor operations = started.getBean(AtomicOperationExecutor.class);
-                    operations.submit(Operation.of("stuck", running -> go.await(30, TimeUnit.SECONDS)));
+                    operations.submit(Operation.of("stuck", running -> release.await(30, TimeUnit.SECONDS)));
                     operations.submit(Operation.of("ship", running -> "shipped"));
                     assertThat(event.get(30, TimeUnit.SECONDS).running())
                             .singleElement()
                             .satisfies(status -> assertThat(status.name()).isEqualTo("stuck"));
-                    go.countDown();
+                    release.countDown();
                 });
     }
 
     @Test
-    void aListenerThatFailsIsLogged(CapturedOutput output) {
-        CompletableFuture<Object> told = new CompletableFuture<>();
+    void failingListenerIsLogged(CapturedOutput output) {
+        CompletableFuture<Object> notified = new CompletableFuture<>();
         context.withInitializer(application ->
                         application.addApplicationListener(ApplicationListener.forPayload((RollbackFailed failed) -> {
-                            told.complete(failed);
+                            notified.complete(failed);
                             throw new IllegalStateException("listener");
                         })))
                 .run(started -> {
                     started.getBean(ApplicationEvents.class)
                             .rolledBack(new RollbackReport(
                                     "1", "ship", 1, Duration.ZERO, false, new IllegalStateException()));
-                    told.join();
+                    notified.join();
                     await().untilAsserted(() -> assertThat(output).contains("A listener failed to handle RollbackFailed"));
                 });
     }
 
     @Test
-    void theExecutorAndTheSchedulerOfSpringBootStay() {
+    void bootExecutorAndSchedulerAreRetained() {
         context.withUserConfiguration(Scheduling.class)
                 .run(started -> assertThat(started.getBeanNamesForType(Executor.class))
                         .containsExactlyInAnyOrder("applicationTaskExecutor", "taskScheduler"));
     }
 
     @Test
-    void bodiesRunOnVirtualThreadsWhereTheJdkHasThemAndTheApplicationEnablesThem() {
+    void bodiesUseVirtualThreadsWhenEnabled() {
         context.withPropertyValues("spring.threads.virtual.enabled=true").run(started -> {
             Thread thread = started.getBean(AtomicOperationExecutor.class)
                     .submit(Operation.of("ship", running -> Thread.currentThread()))
@@ -273,25 +273,25 @@ class CoordinationOperationsAutoConfigurationTests {
     }
 
     @Test
-    void operationsOutliveAPauseOfTheContext() {
+    void operationsSurviveAContextRestart() {
         context.run(started -> {
             ConfigurableApplicationContext running = started.getSourceApplicationContext();
             AtomicOperationExecutor operations = started.getBean(AtomicOperationExecutor.class);
-            CountDownLatch go = new CountDownLatch(1);
+            CountDownLatch release = new CountDownLatch(1);
             OperationHandle<Boolean> print =
-                    operations.submit(Operation.of("print", inside -> go.await(30, TimeUnit.SECONDS)));
-            OperationHandle<String> queued = operations.submit(Operation.of("mail", inside -> "mailed"));
+                    operations.submit(Operation.of("print", operationContext -> release.await(30, TimeUnit.SECONDS)));
+            OperationHandle<String> queued = operations.submit(Operation.of("mail", operationContext -> "mailed"));
             running.stop();
             running.start();
-            go.countDown();
+            release.countDown();
             assertThat(print.result().join()).isTrue();
             assertThat(queued.result().join()).isEqualTo("mailed");
-            operations.execute(Operation.of("ship", inside -> "shipped"));
+            operations.execute(Operation.of("ship", operationContext -> "shipped"));
         });
     }
 
     @Test
-    void aLongerTimeThanThatOfThePhaseIsWarnedOf(CapturedOutput output) {
+    void shutdownTimeoutLongerThanThePhaseLogsAWarning(CapturedOutput output) {
         context.withPropertyValues(
                         "coordination.operations.shutdown.timeout=11s",
                         "spring.lifecycle.timeout-per-shutdown-phase=10s")
@@ -302,7 +302,7 @@ class CoordinationOperationsAutoConfigurationTests {
     }
 
     @Test
-    void theUsualTimesAreNotWarnedOf(CapturedOutput output) {
+    void defaultTimeoutsLogNoWarning(CapturedOutput output) {
         context.run(started -> assertThat(output).doesNotContain("WARN"));
     }
 
@@ -333,12 +333,12 @@ class CoordinationOperationsAutoConfigurationTests {
     static class OwnObserver {
 
         @Bean
-        Ended ended() {
-            return new Ended();
+        SettledOperations ended() {
+            return new SettledOperations();
         }
     }
 
-    static final class Ended implements OperationObserver {
+    static final class SettledOperations implements OperationObserver {
 
         final List<String> names = new CopyOnWriteArrayList<>();
 
@@ -371,7 +371,7 @@ class CoordinationOperationsAutoConfigurationTests {
     }
 
     @Configuration(proxyBeanMethods = false)
-    static class NeedyObservations {
+    static class ExecutorDependentObservations {
 
         @Bean
         ObservationRegistry observations(AtomicOperationExecutor operations) {

@@ -28,8 +28,8 @@ class CoordinationPropertiesTests {
             new ApplicationContextRunner().withUserConfiguration(Application.class);
 
     @Test
-    void withoutSettingsLocksAreAsInCore() {
-        bound(properties -> {
+    void defaultsMatchCoreLockOptions() {
+        withBoundProperties(properties -> {
             assertThat(properties.nodeId()).isNull();
             assertThat(properties.locks().options()).isEqualTo(LockOptions.defaults());
             assertThat(properties.locks().whenBusy()).isEqualTo(WhenBusy.FAIL);
@@ -41,8 +41,8 @@ class CoordinationPropertiesTests {
     }
 
     @Test
-    void namesMayHaveDotsAndCapitalsInBrackets() {
-        bound(
+    void lockNamesMayContainDotsAndCapitals() {
+        withBoundProperties(
                 properties -> assertThat(properties.locks().names())
                         .containsOnlyKeys("Seat.map/row 1", "order/ship", "Order_Ship-2"),
                 "coordination.locks.names[Seat.map/row 1].lease=5s",
@@ -51,8 +51,8 @@ class CoordinationPropertiesTests {
     }
 
     @Test
-    void everyWrongValueIsReportedAtOnce(CapturedOutput output) {
-        startUpFails();
+    void allInvalidValuesAreReportedTogether(CapturedOutput output) {
+        assertStartupFails();
 
         assertThat(output)
                 .contains("APPLICATION FAILED TO START")
@@ -71,8 +71,8 @@ class CoordinationPropertiesTests {
     }
 
     @Test
-    void wrongValuesStopALazyApplicationAsWell(CapturedOutput output) {
-        startUpFails("--spring.main.lazy-initialization=true");
+    void invalidValuesFailStartupWithLazyInitialization(CapturedOutput output) {
+        assertStartupFails("--spring.main.lazy-initialization=true");
 
         assertThat(output).contains("APPLICATION FAILED TO START").contains("coordination.locks.lease");
     }
@@ -97,19 +97,19 @@ class CoordinationPropertiesTests {
         "coordination.locks.names.seat.wait,3s,'Did you mean coordination.locks.names.seat.wait-at-most?'",
         "coordination.jdbc.datasource-name,main,'Did you mean coordination.jdbc.data-source?'"
     })
-    void aSettingThatWouldBeTakenForSomethingElseIsRefused(
-            String name, String value, String words, CapturedOutput output) {
+    void misleadingSettingIsRejected(
+            String name, String value, String expectedMessage, CapturedOutput output) {
         SpringApplication application = new SpringApplication(Application.class);
         application.setWebApplicationType(WebApplicationType.NONE);
 
         assertThatThrownBy(() -> application.run("--" + name + "=" + value)).isInstanceOf(Exception.class);
 
-        assertThat(output).contains("APPLICATION FAILED TO START", words);
+        assertThat(output).contains("APPLICATION FAILED TO START", expectedMessage);
     }
 
     @Test
-    void problemsOfAllKindsAreReportedAtOnce(CapturedOutput output) {
-        startUpFails(
+    void differentKindsOfProblemsAreReportedTogether(CapturedOutput output) {
+        assertStartupFails(
                 "--coordination.locks.retry-interval=5",
                 "--coordination.locks.on-lost=panic",
                 "--coordination.locks.leaze=3s",
@@ -129,7 +129,7 @@ class CoordinationPropertiesTests {
     }
 
     @Test
-    void misspeltPropertiesOfTheSystemAreWarnedAbout(CapturedOutput output) {
+    void misspelledSystemPropertyLogsWarning(CapturedOutput output) {
         context.withSystemProperties(
                         "coordination.locks.leese=3s",
                         "coordination.locks.wait.at.most=3s",
@@ -142,8 +142,8 @@ class CoordinationPropertiesTests {
     }
 
     @Test
-    void everyPropertyIsNearestToItself() {
-        assertThat(new ConfigurationMetadata().propertiesWithThoseUnderNames().keySet())
+    void nearestMatchOfEveryPropertyIsItself() {
+        assertThat(new ConfigurationMetadata().propertiesWithMapsExpanded().keySet())
                 .filteredOn(name -> name.startsWith("coordination."))
                 .map(name -> name.replace("<name>", "seat").replaceFirst("peers.members$", "peers.members.box-a"))
                 .isNotEmpty()
@@ -151,7 +151,7 @@ class CoordinationPropertiesTests {
                         .isEqualTo(name));
     }
 
-    private static void startUpFails(String... more) {
+    private static void assertStartupFails(String... arguments) {
         SpringApplication application = new SpringApplication(Application.class);
         application.setWebApplicationType(WebApplicationType.NONE);
         application.setDefaultProperties(Map.ofEntries(
@@ -168,10 +168,10 @@ class CoordinationPropertiesTests {
                 Map.entry("coordination.jdbc.fence-table", "fence; drop table seat"),
                 Map.entry("coordination.jdbc.inbox-table", "9"),
                 Map.entry("coordination.jdbc.data-source", " ")));
-        assertThatThrownBy(() -> application.run(more)).isInstanceOf(Exception.class);
+        assertThatThrownBy(() -> application.run(arguments)).isInstanceOf(Exception.class);
     }
 
-    private void bound(Consumer<CoordinationProperties> check, String... settings) {
+    private void withBoundProperties(Consumer<CoordinationProperties> check, String... settings) {
         context.withPropertyValues(settings)
                 .run(started -> check.accept(started.getBean(CoordinationProperties.class)));
     }

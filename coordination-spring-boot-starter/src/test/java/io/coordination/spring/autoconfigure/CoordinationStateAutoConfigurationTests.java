@@ -44,7 +44,7 @@ class CoordinationStateAutoConfigurationTests {
 
     @Test
     @SuppressWarnings("unchecked")
-    void aStateThatIsABeanIsShownMeasuredAndTold() {
+    void stateBeanIsExposedInEndpointMetersAndEvents() {
         context.run(started -> {
             AtomicStateManager<String, String> door = started.getBean("door", AtomicStateManager.class);
             assertThat(door.fire("open").status()).isEqualTo(TransitionStatus.COMMITTED);
@@ -75,7 +75,7 @@ class CoordinationStateAutoConfigurationTests {
     }
 
     @Test
-    void connectionsAreShownAndTold() {
+    void connectionsAreExposedInEndpointAndEvents() {
         context.run(started -> {
             started.getBean(ConnectionStateSynchronizer.class)
                     .register("bank")
@@ -102,8 +102,8 @@ class CoordinationStateAutoConfigurationTests {
             return managers.start(
                     StateDefinition.<String, String>named("door")
                             .initial("closed")
-                            .transition("closed", "opened", way -> way.on("open"))
-                            .transition("opened", "closed", way -> way.on("close"))
+                            .transition("closed", "opened", transition -> transition.on("open"))
+                            .transition("opened", "closed", transition -> transition.on("close"))
                             .build(),
                     "front door");
         }

@@ -41,7 +41,7 @@ class DataSourcesTests {
     private static final StateDefinition<String, String> ORDER = StateDefinition.<String, String>named("order")
             .initial("new")
             .ends("paid")
-            .transition("new", "paid", way -> way.on("pay"))
+            .transition("new", "paid", transition -> transition.on("pay"))
             .build();
 
     private final JdbcDataSource data = h2();
@@ -65,7 +65,7 @@ class DataSourcesTests {
                     TransactionAutoConfiguration.class));
 
     @Test
-    void guardStatesAndInboxBelongToTheTransactionsOfTheApplication() {
+    void guardStatesAndInboxJoinApplicationTransactions() {
         context.run(started -> {
             TransactionTemplate transaction =
                     new TransactionTemplate(started.getBean(PlatformTransactionManager.class));
@@ -98,7 +98,7 @@ class DataSourcesTests {
     }
 
     @Test
-    void theGuardChecksInTheNamedDatabaseToo() {
+    void guardAlsoWorksInTheLockDatabase() {
         context.run(started -> {
             new TransactionTemplate(new JdbcTransactionManager(locks))
                     .executeWithoutResult(
@@ -109,7 +109,7 @@ class DataSourcesTests {
     }
 
     @Test
-    void statesThatAreInTheNamedDatabaseStayThere() {
+    void existingStatesStayInTheLockDatabase() {
         new ResourceDatabasePopulator(new ClassPathResource(StateTable.SCRIPT)).execute(locks);
         try (StateManagers managers = StateManagers.create()) {
             pay(new SharedStates(managers, new JdbcStateStore(locks)));
@@ -121,7 +121,7 @@ class DataSourcesTests {
     }
 
     @Test
-    void anEmptyTableInTheNamedDatabaseDoesNotTakeTheStates() {
+    void emptyStateTableInTheLockDatabaseIsIgnored() {
         context.run(started -> pay(started.getBean(SharedStates.class)));
         new ResourceDatabasePopulator(new ClassPathResource(StateTable.SCRIPT)).execute(locks);
 
@@ -131,7 +131,7 @@ class DataSourcesTests {
     }
 
     @Test
-    void anApplicationThatMayCreateTablesOnlyInTheNamedDatabaseStartsAllTheSame() {
+    void startsIfTablesCanOnlyBeCreatedInTheLockDatabase() {
         new JdbcTemplate(data).execute("create user guest password 'guest'");
         JdbcDataSource guest = new JdbcDataSource();
         // Only an administrator may have settings in the URL

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.annotation.WithLock;
 import io.coordination.deadlock.DeadlockDetector;
-import io.coordination.jdbc.CopiesOnAStore;
+import io.coordination.jdbc.StoreBackedInstances;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.LockDeadlockException;
 import io.coordination.lock.Resource;
@@ -27,17 +27,17 @@ import org.springframework.context.annotation.Configuration;
 class DeadlockDetectionTests {
 
     @RegisterExtension
-    final CopiesOnAStore copies = new CopiesOnAStore();
+    final StoreBackedInstances instances = new StoreBackedInstances();
 
-    private final CyclicBarrier both = new CyclicBarrier(2);
+    private final CyclicBarrier barrier = new CyclicBarrier(2);
 
     @ParameterizedTest
     @CsvSource({"REDIS, true", "POSTGRESQL, false"})
-    void oneOfTwoOppositeTransfersOnTwoCopiesIsRefused(String store, boolean direct) {
+    void deadlockBetweenDiscoveredInstancesHasOneVictim(String store, boolean direct) {
         String links = "--coordination.peers.direct=" + direct;
         assertOneVictim(
-                copies.start(store, List.of(Bank.class), links, "--coordination.node-id=left"),
-                copies.start(
+                instances.start(store, List.of(Bank.class), links, "--coordination.node-id=left"),
+                instances.start(
                         store,
                         List.of(Bank.class),
                         links,
@@ -46,7 +46,7 @@ class DeadlockDetectionTests {
     }
 
     @Test
-    void oneOfTwoOppositeTransfersOnTwoVotersIsRefused() {
+    void deadlockBetweenVotersHasOneVictim() {
         try (Instances voters = new Instances(Bank.class, WebApplicationType.NONE)) {
             voters.startAll();
 
@@ -55,14 +55,14 @@ class DeadlockDetectionTests {
     }
 
     @Test
-    void thePageRemembersADeadlockThatWasBroken() {
-        ApplicationContext only =
-                copies.start("H2", List.of(Bank.class), "--management.endpoints.web.exposure.include=coordinationpage");
+    void pageShowsResolvedDeadlock() {
+        ApplicationContext instance =
+                instances.start("H2", List.of(Bank.class), "--management.endpoints.web.exposure.include=coordinationpage");
 
-        CompletableFuture.allOf(transfer(only, "1", "2"), transfer(only, "2", "1"))
+        CompletableFuture.allOf(transfer(instance, "1", "2"), transfer(instance, "2", "1"))
                 .join();
 
-        assertThat(only.getBean(CoordinationPageEndpoint.class).overview(null))
+        assertThat(instance.getBean(CoordinationPageEndpoint.class).overview(null))
                 .asString()
                 .containsPattern("A caller was refused account [12] to break a deadlock");
     }
@@ -86,9 +86,9 @@ class DeadlockDetectionTests {
                         LockDeadlockException.class,
                         refused -> assertThat(refused)
                                 .hasMessageContaining(
-                                        left.getBean(OwnProcess.class).id().toString())
+                                        left.getBean(LocalInstance.class).id().toString())
                                 .hasMessageContaining(
-                                        right.getBean(OwnProcess.class).id().toString()));
+                                        right.getBean(LocalInstance.class).id().toString()));
         assertThat(deadlocks(left) + deadlocks(right)).isEqualTo(1);
     }
 
@@ -97,7 +97,7 @@ class DeadlockDetectionTests {
         return CompletableFuture.supplyAsync(
                 () -> {
                     try {
-                        return accounts.transfer(from, to, both);
+                        return accounts.transfer(from, to, barrier);
                     } catch (Exception failed) {
                         return failed;
                     }
@@ -121,8 +121,8 @@ class DeadlockDetectionTests {
         }
 
         @WithLock(name = "account", key = "#p0")
-        public String transfer(String from, String to, CyclicBarrier both) throws Exception {
-            both.await();
+        public String transfer(String from, String to, CyclicBarrier barrier) throws Exception {
+            barrier.await();
             Resource target = Resource.of("account", to);
             return locks.call(target, locks.optionsFor(target), lease -> "done");
         }

@@ -1,6 +1,6 @@
 package io.coordination.spring.autoconfigure;
 
-import static io.coordination.jdbc.CopiesOnAStore.eventually;
+import static io.coordination.jdbc.StoreBackedInstances.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.annotation.CausalListener;
@@ -10,7 +10,7 @@ import io.coordination.causal.PublishOptions;
 import io.coordination.causal.Subscriber;
 import io.coordination.durable.DurableListeners;
 import io.coordination.durable.ListenerBacklog;
-import io.coordination.jdbc.CopiesOnAStore;
+import io.coordination.jdbc.StoreBackedInstances;
 import io.coordination.jdbc.JdbcDurableStore;
 import io.coordination.jdbc.OutboxTable;
 import io.coordination.spring.method.SubscriberRegistry;
@@ -63,7 +63,7 @@ class DurableTopicsAutoConfigurationTests {
     private static final String DURABLE = "--coordination.messages.topics.sales.publish=durable";
 
     @RegisterExtension
-    final CopiesOnAStore copies = new CopiesOnAStore();
+    final StoreBackedInstances instances = new StoreBackedInstances();
 
     private final String url = "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1";
     private final JdbcTemplate admin = new JdbcTemplate(new DriverManagerDataSource(url, "sa", ""));
@@ -91,12 +91,12 @@ class DurableTopicsAutoConfigurationTests {
         final List<Order> shipped = new CopyOnWriteArrayList<>();
 
         /** The first orders can proceed only if they are handled concurrently. */
-        private final CountDownLatch together = new CountDownLatch(4);
+        private final CountDownLatch allStarted = new CountDownLatch(4);
 
         @CausalListener(topic = "sales", oncePerApplication = true, key = "#order.id")
         void ship(Order order) throws InterruptedException {
-            together.countDown();
-            together.await();
+            allStarted.countDown();
+            allStarted.await();
             shipped.add(order);
         }
     }
@@ -112,7 +112,7 @@ class DurableTopicsAutoConfigurationTests {
     }
 
     @Test
-    void keysRunInParallelByDefaultAndEachInItsOrder() {
+    void keysRunInParallelAndKeepTheirOrder() {
         context.withBean(Shipping.class).run(started -> {
             List<Order> orders = IntStream.range(0, 40)
                     .mapToObj(number -> new Order(number % 4, number / 4))
@@ -137,7 +137,7 @@ class DurableTopicsAutoConfigurationTests {
     }
 
     @Test
-    void aPausedContextHandlesNoMessagesAndGoesOnLikeANewInstance() {
+    void pausedContextResumesLikeANewInstance() {
         ApplicationContextRunner shop = context.withBean(Mails.class).withBean(Invoices.class);
         shop.run(first -> {
             first.pause();
@@ -151,10 +151,10 @@ class DurableTopicsAutoConfigurationTests {
         });
     }
 
-    private static void assertHandledOnly(ApplicationContext copy, String order) {
+    private static void assertHandledOnly(ApplicationContext instance, String order) {
         eventually(() -> {
-            assertThat(copy.getBean(Mails.class).mailed).containsExactly(order);
-            assertThat(copy.getBean(Invoices.class).written).containsExactly(order);
+            assertThat(instance.getBean(Mails.class).mailed).containsExactly(order);
+            assertThat(instance.getBean(Invoices.class).written).containsExactly(order);
         });
     }
 
@@ -162,7 +162,7 @@ class DurableTopicsAutoConfigurationTests {
     @CausalListener(topic = "sales", oncePerApplication = true, concurrency = 1)
     @interface OneAtATime {}
 
-    static class Written {
+    static class AttributeListeners {
 
         @CausalListener(topic = "sales", oncePerApplication = true)
         void nothing(String order) {}
@@ -175,7 +175,7 @@ class DurableTopicsAutoConfigurationTests {
     }
 
     @Test
-    void attributesCountAlsoIfTheyEqualTheDefaultsOfOtherListeners() {
+    void explicitAttributesApplyEvenIfEqualToDefaults() {
         Map<String, List<Integer>> found = new HashMap<>();
         SubscriberRegistry registry = new SubscriberRegistry() {
             @Override
@@ -193,7 +193,7 @@ class DurableTopicsAutoConfigurationTests {
             }
         };
 
-        context.withBean("a", Written.class)
+        context.withBean("a", AttributeListeners.class)
                 .withBean(SubscriberRegistry.class, () -> registry, definition -> definition.setPrimary(true))
                 .run(started -> assertThat(found)
                         .isEqualTo(Map.of(
@@ -205,7 +205,7 @@ class DurableTopicsAutoConfigurationTests {
                                 List.of(1, 35))));
     }
 
-    static class Wrong {
+    static class InvalidListeners {
 
         @CausalListener(topic = "prices", oncePerApplication = true)
         void notDurable(String price) {}
@@ -221,8 +221,8 @@ class DurableTopicsAutoConfigurationTests {
     }
 
     @Test
-    void theStartNamesAllWrongListeners() {
-        context.withBean(Wrong.class)
+    void startupReportsAllInvalidListeners() {
+        context.withBean(InvalidListeners.class)
                 .run(started -> assertThat(started)
                         .getFailure()
                         .hasMessageContainingAll(
@@ -233,8 +233,8 @@ class DurableTopicsAutoConfigurationTests {
     }
 
     @Test
-    void aUserWhoMayNotCreateTheTablesWorksAsBeforeAndIsToldTheScript(CapturedOutput output) {
-        createTablesOfLastRelease();
+    void missingTablesLogTheScriptAndKeepOldBehavior(CapturedOutput output) {
+        createPreviousReleaseTables();
         admin.execute(
                 "create user shop password 'shop'; grant select, insert, update, delete on coordination_outbox to shop");
         ApplicationContextRunner restricted = context.withPropertyValues(
@@ -256,9 +256,9 @@ class DurableTopicsAutoConfigurationTests {
     }
 
     @Test
-    void aScriptThatFailsDoesNotStopTheStart(CapturedOutput output) {
+    void failingSchemaScriptDoesNotPreventStartup(CapturedOutput output) {
         String tooLongWithASuffix = "o".repeat(62);
-        copies.start(
+        instances.start(
                 "MARIADB",
                 List.of(Application.class),
                 DURABLE,
@@ -269,14 +269,14 @@ class DurableTopicsAutoConfigurationTests {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void listenersGetEachMessageOnceIfTheDatabaseAnswersOnlyAfterTheStart(boolean hasTables) {
-        createTablesOfLastRelease();
+    void messagesAreDeliveredOnceIfDatabaseStartsLate(boolean hasTables) {
+        createPreviousReleaseTables();
         if (hasTables) {
             new ResourceDatabasePopulator(new ClassPathResource(JdbcDurableStore.SCRIPT))
                     .execute(admin.getDataSource());
         }
         AtomicBoolean isUp = new AtomicBoolean();
-        DataSource late = new AbstractDataSource() {
+        DataSource initiallyUnavailable = new AbstractDataSource() {
             @Override
             public Connection getConnection() throws SQLException {
                 if (!isUp.get()) {
@@ -291,7 +291,7 @@ class DurableTopicsAutoConfigurationTests {
             }
         };
 
-        context.withBean(DataSource.class, () -> late)
+        context.withBean(DataSource.class, () -> initiallyUnavailable)
                 .withBean(Mails.class)
                 .withPropertyValues("coordination.jdbc.initialize-schema=never")
                 .run(started -> {
@@ -307,7 +307,7 @@ class DurableTopicsAutoConfigurationTests {
     @EnableAutoConfiguration
     static class Application {}
 
-    static class Stuck {
+    static class StuckListeners {
 
         final AtomicInteger prices = new AtomicInteger();
 
@@ -323,8 +323,8 @@ class DurableTopicsAutoConfigurationTests {
     }
 
     @Test
-    void aStuckDurableTopicHoldsUpNoOtherTopic() {
-        context.withBean(Stuck.class)
+    void stuckDurableTopicDoesNotBlockOtherTopics() {
+        context.withBean(StuckListeners.class)
                 .withPropertyValues("coordination.messages.window=8")
                 .run(started -> {
                     for (int number = 0; number < 200; number++) {
@@ -333,15 +333,15 @@ class DurableTopicsAutoConfigurationTests {
                     }
 
                     eventually(() ->
-                            assertThat(started.getBean(Stuck.class).prices).hasValue(200));
+                            assertThat(started.getBean(StuckListeners.class).prices).hasValue(200));
                 });
     }
 
     @Test
-    void aListenerGetsTheMessagesOfAnInstanceThatDoesNotWriteTheLog() {
-        ConfigurableApplicationContext first = copies.start("H2", List.of(Application.class, Shipping.class), DURABLE);
-        ConfigurableApplicationContext second = copies.start("H2", List.of(Application.class, Shipping.class), DURABLE);
-        ConfigurableApplicationContext withoutTables = copies.start(
+    void listenerReceivesMessagesFromInstanceWithoutLog() {
+        ConfigurableApplicationContext first = instances.start("H2", List.of(Application.class, Shipping.class), DURABLE);
+        ConfigurableApplicationContext second = instances.start("H2", List.of(Application.class, Shipping.class), DURABLE);
+        ConfigurableApplicationContext withoutTables = instances.start(
                 "H2",
                 List.of(Application.class),
                 DURABLE,
@@ -349,19 +349,19 @@ class DurableTopicsAutoConfigurationTests {
         List<Order> orders =
                 IntStream.range(0, 30).mapToObj(number -> new Order(number, 0)).toList();
         Stream.of(first, second)
-                .forEach(copy -> IntStream.range(0, 4)
-                        .forEach(each -> copy.getBean(Shipping.class).together.countDown()));
+                .forEach(instance -> IntStream.range(0, 4)
+                        .forEach(i -> instance.getBean(Shipping.class).allStarted.countDown()));
 
         orders.forEach(order -> publishUntilHandled(order.id() % 2 == 0 ? withoutTables : first, order));
 
         eventually(() -> assertThat(first.getBean(DurableListeners.class).backlogs())
                 .extracting(ListenerBacklog::messages)
                 .containsExactly(0L));
-        assertThat(Stream.of(first, second).flatMap(copy -> copy.getBean(Shipping.class).shipped.stream()))
+        assertThat(Stream.of(first, second).flatMap(instance -> instance.getBean(Shipping.class).shipped.stream()))
                 .containsExactlyInAnyOrderElementsOf(orders);
     }
 
-    private void createTablesOfLastRelease() {
+    private void createPreviousReleaseTables() {
         new ResourceDatabasePopulator(new ClassPathResource(OutboxTable.SCRIPT)).execute(admin.getDataSource());
     }
 

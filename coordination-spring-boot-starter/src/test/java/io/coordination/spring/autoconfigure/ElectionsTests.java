@@ -51,21 +51,21 @@ class ElectionsTests {
 
     /** Waits until all running instances agree on a leader. */
     private Leader awaitLeader() {
-        List<GroupStatus> all = new ArrayList<>();
+        List<GroupStatus> statuses = new ArrayList<>();
         await("all instances agree on a leader").atMost(Duration.ofSeconds(60)).until(() -> {
-            all.clear();
+            statuses.clear();
             instances
                     .all()
-                    .forEach(each ->
-                            all.addAll(each.getBean(InstanceCoordinator.class).groups()));
-            return all.stream().map(GroupStatus::leader).distinct().count() == 1
-                    && all.get(0).leader() != null;
+                    .forEach(instance ->
+                            statuses.addAll(instance.getBean(InstanceCoordinator.class).groups()));
+            return statuses.stream().map(GroupStatus::leader).distinct().count() == 1
+                    && statuses.get(0).leader() != null;
         });
-        return Objects.requireNonNull(all.get(0).leader());
+        return Objects.requireNonNull(statuses.get(0).leader());
     }
 
     @Test
-    void theHighestPriorityLeadsAndItsWorkRunsThereAlone() throws Exception {
+    void highestPriorityInstanceLeadsAndRunsTheWork() throws Exception {
         // An election ends when all instances have responded, or after the window without the late instances
         String window = GROUP + "window=5s";
         instances.start("box-a", GROUP + "priority=1", window);
@@ -87,18 +87,18 @@ class ElectionsTests {
     }
 
     @Test
-    void anotherOneFollowsWhenTheLeaderNamesItStepsDownOrItsApplicationCloses() {
+    void leadershipMovesOnHandOverStepDownAndShutdown() {
         Instances.VOTERS.forEach(node -> instances.start(node, GROUP + "lease=5s"));
         Leader first = awaitLeader();
-        String named = Instances.VOTERS.stream()
+        String successor = Instances.VOTERS.stream()
                 .filter(node -> !node.equals(first.process().nodeId()))
                 .findFirst()
                 .orElseThrow();
-        coordinator(first.process().nodeId()).handOver("expiry", named);
+        coordinator(first.process().nodeId()).handOver("expiry", successor);
         Leader second = awaitLeaderAfter(first);
-        assertThat(second.process().nodeId()).isEqualTo(named);
+        assertThat(second.process().nodeId()).isEqualTo(successor);
 
-        coordinator(named).stepDown("expiry");
+        coordinator(successor).stepDown("expiry");
         Leader third = awaitLeaderAfter(second);
         instances.stop(third.process().nodeId());
         Leader fourth = awaitLeaderAfter(third);
@@ -108,17 +108,17 @@ class ElectionsTests {
                 .isSorted()
                 .doesNotHaveDuplicates();
         await().untilAsserted(() -> {
-            assertThat(work(named).news()).containsSubsequence("granted " + second.term(), "revoked " + second.term());
-            assertThat(work(fourth.process().nodeId()).news())
+            assertThat(work(successor).events()).containsSubsequence("granted " + second.term(), "revoked " + second.term());
+            assertThat(work(fourth.process().nodeId()).events())
                     .containsSubsequence("leader " + second, "leader " + third, "leader " + fourth);
         });
     }
 
     /** Until another process leads. */
-    private Leader awaitLeaderAfter(Leader before) {
+    private Leader awaitLeaderAfter(Leader previous) {
         await("a new leader")
                 .atMost(Duration.ofSeconds(60))
-                .until(() -> !awaitLeader().process().equals(before.process()));
+                .until(() -> !awaitLeader().process().equals(previous.process()));
         return awaitLeader();
     }
 
@@ -135,7 +135,7 @@ class ElectionsTests {
     static class Work {
 
         private final List<String> terms = new CopyOnWriteArrayList<>();
-        private final List<String> news = new CopyOnWriteArrayList<>();
+        private final List<String> events = new CopyOnWriteArrayList<>();
         private final DistributedLockManager locks;
 
         Work(DistributedLockManager locks) {
@@ -147,8 +147,8 @@ class ElectionsTests {
             return terms;
         }
 
-        List<String> news() {
-            return news;
+        List<String> events() {
+            return events;
         }
 
         @LeaderOnly("expiry")
@@ -163,17 +163,17 @@ class ElectionsTests {
 
         @EventListener
         public void on(LeadershipGranted granted) {
-            news.add("granted " + granted.leadership().term());
+            events.add("granted " + granted.leadership().term());
         }
 
         @EventListener
         public void on(LeadershipRevoked revoked) {
-            news.add("revoked " + revoked.leadership().term());
+            events.add("revoked " + revoked.leadership().term());
         }
 
         @EventListener
         public void on(LeaderChanged changed) {
-            news.add("leader " + changed.leader());
+            events.add("leader " + changed.leader());
         }
     }
 }

@@ -1,8 +1,8 @@
 package io.coordination.spring.autoconfigure;
 
-import static io.coordination.spring.autoconfigure.Typed.application;
-import static io.coordination.spring.autoconfigure.Typed.bound;
-import static io.coordination.spring.autoconfigure.Typed.refusal;
+import static io.coordination.spring.autoconfigure.ConfiguredApplications.application;
+import static io.coordination.spring.autoconfigure.ConfiguredApplications.bound;
+import static io.coordination.spring.autoconfigure.ConfiguredApplications.startupFailure;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
@@ -60,7 +60,7 @@ class EnvironmentVariablesTests {
         "renew-lease,RENEW_LEASE",
         "seat,SEAT"
     })
-    void aVariableSetsTheLeaseOfALockInAnnotationsCodeAndFiles(String name, String spelling) {
+    void variableOverridesLeaseFromAnnotationCodeAndFile(String name, String spelling) {
         String variable = LOCKS + spelling + "_LEASE=77s";
         String file = "coordination.locks.names: {\"[" + name + "]\": {lease: 5s, maximum-hold: 3m}}";
 
@@ -82,7 +82,7 @@ class EnvironmentVariablesTests {
     }
 
     @Test
-    void variablesInSeveralSpellingsAddToAnEntryOfAFile() {
+    void differentlySpelledVariablesMergeIntoFileEntry() {
         var application = application(
                 "coordination.locks.names.send-invoices: {lease: 5s, wait-at-most: 1s, renew: false}",
                 LOCKS + "SEND_INVOICES_WAIT_AT_MOST=7s",
@@ -102,7 +102,7 @@ class EnvironmentVariablesTests {
     }
 
     @Test
-    void theCommandLineOverridesAVariable() {
+    void commandLineOverridesVariable() {
         var application = application("", LOCKS + "SEND_INVOICES_LEASE=7s", LOCKS + "SEND_INVOICES_WAITATMOST=8s")
                 .withPropertyValues("coordination.locks.names.send-invoices.lease=9s");
 
@@ -112,7 +112,7 @@ class EnvironmentVariablesTests {
     }
 
     @Test
-    void aVariableWithDotsHasAnExactName() {
+    void variableWithDotsMatchesExactName() {
         var application = application("", "coordination.locks.names.sendInvoices.lease=7s");
 
         assertThat(options(application, "sendInvoices").lease()).hasSeconds(7);
@@ -120,7 +120,7 @@ class EnvironmentVariablesTests {
     }
 
     @Test
-    void variablesThatReachNoEntryAreAllReported() {
+    void allInvalidVariablesAreReported() {
         var application = application(
                 "coordination.locks.names: {\"[order.ship]\": {lease: 5s}, order-ship: {lease: 6s}}",
                 LOCKS + "ORDER_SHIP_LEASE=7s",
@@ -131,7 +131,7 @@ class EnvironmentVariablesTests {
                 LOCKS + "SEAT_MAP_WAIT_AT_MOST=soon",
                 LOCKS + "SEAT_MAP_PERMITS=0");
 
-        assertThat(refusal(application))
+        assertThat(startupFailure(application))
                 .contains(LOCKS + "ORDER_SHIP_LEASE matches several names: [order-ship, order.ship]")
                 .contains(LOCKS + "SEND_INVOICES_LEASE_TIME must end with a name and one of LEASE, WAIT_AT_MOST, ")
                 .contains(LOCKS + "LEASE must end with a name")
@@ -141,12 +141,12 @@ class EnvironmentVariablesTests {
     }
 
     @Test
-    void aVariableThatFitsTwoAnnotatedLocksIsRefusedUntilAFileNamesOne() {
+    void ambiguousVariableIsRejectedUnlessFileNamesTheLock() {
         String variable = LOCKS + "SEND_INVOICES_LEASE=77s";
         var ambiguous = application("lock: send-invoices", variable);
         var named = application("{lock: send-invoices, coordination.locks.names.sendInvoices: }", variable);
 
-        assertThat(refusal(ambiguous.withBean(Invoices.class).withBean(Reminders.class)))
+        assertThat(startupFailure(ambiguous.withBean(Invoices.class).withBean(Reminders.class)))
                 .contains(LOCKS + "SEND_INVOICES_LEASE matches several names: [send-invoices, sendInvoices]");
         withStore(named).withBean(Invoices.class).withBean(Reminders.class).run(started -> {
             started.getBean(Invoices.class).send();
@@ -157,7 +157,7 @@ class EnvironmentVariablesTests {
     }
 
     @Test
-    void aVariableThatAPlaceholderReadsMayHaveAnyName() {
+    void variableUsedInPlaceholderMayHaveAnyName() {
         var application =
                 application("coordination.locks.names.seat.lease: ${" + LOCKS + "SEAT_TTL}", LOCKS + "SEAT_TTL=7s");
 
@@ -165,7 +165,7 @@ class EnvironmentVariablesTests {
     }
 
     @Test
-    void variablesChangeAndDeclareGroups() {
+    void variablesOverrideAndDeclareGroups() {
         application(
                         "coordination.election.groups.nightlyJobs: {lease: 20s, priority: 1}",
                         "COORDINATION_ELECTION_GROUPS_NIGHTLY_JOBS_PRIORITY=7",
@@ -187,7 +187,7 @@ class EnvironmentVariablesTests {
     }
 
     @Test
-    void variablesChangeTheAddressesOfMembers() {
+    void variablesOverrideMemberAddresses() {
         var application = application(
                 "coordination: {node-id: box-a, peers.members: {box-a: 'ws://a:1', box-b: 'ws://b:1', box-2: 'ws://c:1'}}",
                 SECRET,
@@ -199,7 +199,7 @@ class EnvironmentVariablesTests {
     }
 
     @Test
-    void membersThatOnlyVariablesListHaveDots() {
+    void membersDefinedOnlyByVariablesUseDots() {
         String[] variables = {
             SECRET, MEMBERS + "10_0_1_11=ws://a:1", MEMBERS + "10_0_11_1=ws://b:1", MEMBERS + "BOX_C=ws://c:1"
         };
@@ -208,12 +208,12 @@ class EnvironmentVariablesTests {
                         .peers()
                         .members())
                 .containsOnlyKeys("10.0.1.11", "10.0.11.1", "box.c");
-        assertThat(refusal(application("coordination.node-id: box-c", variables)))
+        assertThat(startupFailure(application("coordination.node-id: box-c", variables)))
                 .contains("\"box-c\" is not a key", "This node id cannot be expressed in the name of an environment variable");
     }
 
     @Test
-    void variablesOfOtherPropertiesKeepSpringBootsRules() {
+    void otherPropertiesFollowSpringBootBindingRules() {
         CoordinationProperties properties = bound(application(
                 "",
                 "COORDINATION_LOCKS_WAIT_AT_MOST=7s",
@@ -226,11 +226,11 @@ class EnvironmentVariablesTests {
     }
 
     @Test
-    void theVariablesOfKubernetesServicesChangeNothing(CapturedOutput output) {
+    void kubernetesServiceVariablesAreIgnored(CapturedOutput output) {
         List<String> variables = new ArrayList<>();
         for (String service : List.of(
                 "", "_X", "_PEERS", "_REDIS", "_STORE", "_NODE_ID", "_LOCKS_LEASE", "_LOCKS_NAMES", "_PEERS_MEMBERS")) {
-            for (String rest : List.of(
+            for (String suffix : List.of(
                     "_SERVICE_HOST=10.3.2.1",
                     "_SERVICE_PORT=80",
                     "_SERVICE_PORT_HTTP=80",
@@ -239,7 +239,7 @@ class EnvironmentVariablesTests {
                     "_PORT_80_TCP_PROTO=tcp",
                     "_PORT_80_TCP_PORT=80",
                     "_PORT_80_TCP_ADDR=10.3.2.1")) {
-                variables.add("COORDINATION" + service + rest);
+                variables.add("COORDINATION" + service + suffix);
             }
         }
 
@@ -248,9 +248,9 @@ class EnvironmentVariablesTests {
     }
 
     @Test
-    void everyMapOfThePropertiesIsANamedSection() {
+    void everyMapPropertyIsANamedSection() {
         assertThat(new ConfigurationMetadata()
-                        .propertiesWithThoseUnderNames().keySet().stream()
+                        .propertiesWithMapsExpanded().keySet().stream()
                                 .filter(name -> name.contains(".<name>."))
                                 .map(name -> name.substring(0, name.indexOf(".<name>"))))
                 .isNotEmpty()
@@ -285,22 +285,22 @@ class EnvironmentVariablesTests {
     /** Records the lease requested for each lock name. */
     private static final class RecordingStore implements LeaseStore {
         final Map<String, Duration> leases = new ConcurrentHashMap<>();
-        private final LeaseStore real = new LocalLeaseStore(new SystemTimeSource());
+        private final LeaseStore delegate = new LocalLeaseStore(new SystemTimeSource());
 
         @Override
         public void acquire(LeaseRequest request, Consumer<? super AcquireAnswer> reply) {
             leases.put(request.resource().name(), request.lease());
-            real.acquire(request, reply);
+            delegate.acquire(request, reply);
         }
 
         @Override
         public void renew(LeaseRequest request, Consumer<? super RenewAnswer> reply) {
-            real.renew(request, reply);
+            delegate.renew(request, reply);
         }
 
         @Override
         public void release(Resource resource, Ticket ticket, Consumer<? super ReleaseAnswer> reply) {
-            real.release(resource, ticket, reply);
+            delegate.release(resource, ticket, reply);
         }
     }
 }

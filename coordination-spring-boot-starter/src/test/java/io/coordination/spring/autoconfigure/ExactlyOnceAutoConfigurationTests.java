@@ -1,6 +1,6 @@
 package io.coordination.spring.autoconfigure;
 
-import static io.coordination.jdbc.CopiesOnAStore.eventually;
+import static io.coordination.jdbc.StoreBackedInstances.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.ProcessId;
@@ -9,7 +9,7 @@ import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.causal.Guarantee;
 import io.coordination.causal.MessageId;
 import io.coordination.causal.PublishOptions;
-import io.coordination.jdbc.CopiesOnAStore;
+import io.coordination.jdbc.StoreBackedInstances;
 import io.coordination.jdbc.InboxCleanup;
 import io.coordination.jdbc.JdbcInbox;
 import io.coordination.test.VirtualTime;
@@ -40,11 +40,11 @@ class ExactlyOnceAutoConfigurationTests {
     private static final List<Class<?>> SHOP = List.of(Application.class, Listeners.class);
 
     @RegisterExtension
-    final CopiesOnAStore copies = new CopiesOnAStore();
+    final StoreBackedInstances instances = new StoreBackedInstances();
 
     private final String url = "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1";
 
-    private final ApplicationContextRunner alone = new ApplicationContextRunner()
+    private final ApplicationContextRunner singleInstance = new ApplicationContextRunner()
             .withPropertyValues("spring.datasource.url=" + url, "spring.datasource.username=sa")
             .withConfiguration(AutoConfigurations.of(
                     DataSourceAutoConfiguration.class,
@@ -59,8 +59,8 @@ class ExactlyOnceAutoConfigurationTests {
                     ExactlyOnceAutoConfiguration.class));
 
     @Test
-    void aCopyWithoutANodeIdWarnsOnceOfEachListener(CapturedOutput output) {
-        copies.start("H2", SHOP, "--" + DURABLE);
+    void instanceWithoutNodeIdWarnsOncePerListener(CapturedOutput output) {
+        instances.start("H2", SHOP, "--" + DURABLE);
 
         assertThat(warnings(output))
                 .hasSize(2)
@@ -71,13 +71,13 @@ class ExactlyOnceAutoConfigurationTests {
     }
 
     @Test
-    void withNodeIdsOnlyAFurtherCopyWarnsAndEachWarningCanBeTurnedOff(CapturedOutput output) {
-        copies.start("H2", SHOP, "--coordination.node-id=shop-a");
+    void additionalInstanceWarnsUnlessLoggerIsDisabled(CapturedOutput output) {
+        instances.start("H2", SHOP, "--coordination.node-id=shop-a");
         assertThat(warnings(output)).isEmpty();
 
         String logger = "io.coordination.exactly-once.listeners.count";
         try {
-            copies.start("H2", SHOP, "--coordination.node-id=shop-b", "--logging.level." + logger + "=error");
+            instances.start("H2", SHOP, "--coordination.node-id=shop-b", "--logging.level." + logger + "=error");
         } finally {
             LoggingSystem.get(getClass().getClassLoader()).setLogLevel(logger, null);
         }
@@ -90,8 +90,8 @@ class ExactlyOnceAutoConfigurationTests {
     }
 
     @Test
-    void aSingleInstanceWarnsOnlyIfItsMessagesOutliveIt(CapturedOutput output, @TempDir Path folder) {
-        ApplicationContextRunner shop = alone.withBean(Listeners.class).withPropertyValues(DURABLE);
+    void singleInstanceWarnsOnlyIfMessagesOutliveIt(CapturedOutput output, @TempDir Path folder) {
+        ApplicationContextRunner shop = singleInstance.withBean(Listeners.class).withPropertyValues(DURABLE);
 
         shop.run(started -> assertThat(started).hasNotFailed());
         assertThat(warnings(output)).isEmpty();
@@ -104,15 +104,15 @@ class ExactlyOnceAutoConfigurationTests {
     }
 
     @Test
-    void anInstanceWithoutListenersDeletesTheRowsOfOneThatEndedAWeekAgo() {
-        alone.withBean(Listeners.class)
+    void rowsOfInstanceStoppedAWeekAgoAreDeleted() {
+        singleInstance.withBean(Listeners.class)
                 .withPropertyValues("coordination.node-id=old")
                 .run(started -> started.getBean(CrossInstanceSynchronizer.class)
                         .publish("seats", "A-12", PublishOptions.defaults().withGuarantee(Guarantee.HANDLED))
                         .toCompletableFuture()
                         .join());
 
-        alone.withPropertyValues("coordination.node-id=new").run(started -> {
+        singleInstance.withPropertyValues("coordination.node-id=new").run(started -> {
             JdbcTemplate jdbc = new JdbcTemplate(started.getBean(DataSource.class));
             assertThat(jdbc.update(
                             "update coordination_inbox set last_number = last_number - ? where receiver <> 'old'",
@@ -133,8 +133,8 @@ class ExactlyOnceAutoConfigurationTests {
     }
 
     @Test
-    void theUseOfARowIsRecordedWhileTheInstanceRuns() {
-        alone.run(started -> {
+    void rowUseIsRecordedWhileInstanceRuns() {
+        singleInstance.run(started -> {
             JdbcInbox inbox = started.getBean(JdbcInbox.class);
             JdbcTemplate jdbc = new JdbcTemplate(started.getBean(DataSource.class));
             VirtualTime time = new VirtualTime();

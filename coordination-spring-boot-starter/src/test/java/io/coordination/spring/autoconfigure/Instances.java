@@ -56,19 +56,19 @@ final class Instances implements AutoCloseable {
         VOTERS.forEach(this::awaitReady);
     }
 
-    ConfigurableApplicationContext start(String node, String... more) {
+    ConfigurableApplicationContext start(String node, String... extraArguments) {
         List<String> arguments = new ArrayList<>(settings);
-        arguments.addAll(List.of(more));
+        arguments.addAll(List.of(extraArguments));
         arguments.add("--coordination.node-id=" + node);
         arguments.add("--coordination.peers.secret=a secret for tests only");
         arguments.add("--coordination.peers.address=localhost");
         arguments.add("--server.port=0");
         ports.forEach(
                 (member, port) -> arguments.add("--coordination.peers.members." + member + "=ws://localhost:" + port));
-        SpringApplication starting = new SpringApplication(application);
-        starting.setWebApplicationType(type);
-        starting.setDefaultProperties(DEFAULTS);
-        ConfigurableApplicationContext instance = starting.run(arguments.toArray(String[]::new));
+        SpringApplication springApplication = new SpringApplication(application);
+        springApplication.setWebApplicationType(type);
+        springApplication.setDefaultProperties(DEFAULTS);
+        ConfigurableApplicationContext instance = springApplication.run(arguments.toArray(String[]::new));
         running.put(node, instance);
         return instance;
     }

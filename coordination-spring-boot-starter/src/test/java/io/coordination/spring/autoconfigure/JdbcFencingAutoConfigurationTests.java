@@ -47,7 +47,7 @@ class JdbcFencingAutoConfigurationTests {
                     TransactionAutoConfiguration.class));
 
     @Test
-    void aStaleLeaseIsRefusedInTheTransactionOfTheApplication() {
+    void staleLeaseIsRejectedInApplicationTransaction() {
         embedded.run(started -> {
             JdbcFencingGuard guard = started.getBean(JdbcFencingGuard.class);
             DistributedLockManager locks = started.getBean(DistributedLockManager.class);
@@ -61,19 +61,19 @@ class JdbcFencingAutoConfigurationTests {
     }
 
     @Test
-    void theTableIsThereBeforeBeansThatUseTheDatabase() {
-        embedded.withUserConfiguration(ChecksWhileStarting.class)
+    void tableIsCreatedBeforeBeansThatUseTheDatabase() {
+        embedded.withUserConfiguration(StartupQueryConfiguration.class)
                 .run(started -> assertThat(started.getBean("fencesAtStart")).isEqualTo(0));
     }
 
     @Test
-    void theScriptsOfTheApplicationRunAsWell() {
+    void applicationScriptsAlsoRun() {
         embedded.withPropertyValues("spring.sql.init.schema-locations=classpath:application-tables.sql")
                 .run(started -> assertThat(count(started, "seat")).isZero());
     }
 
     @Test
-    void theTableHasTheNameThatIsSet() {
+    void tableNameIsConfigurable() {
         embedded.withPropertyValues("coordination.jdbc.fence-table=seat_fence").run(started -> {
             check(started, 7);
             assertThat(count(started, "seat_fence")).isEqualTo(1);
@@ -81,15 +81,15 @@ class JdbcFencingAutoConfigurationTests {
     }
 
     @Test
-    void theDatabaseIsLeftAloneWhereThatIsSet() {
-        context.withBean("only", DataSource.class, () -> server("only"))
+    void schemaInitializationCanBeDisabled() {
+        context.withBean("only", DataSource.class, () -> h2DataSource("only"))
                 .withPropertyValues("coordination.jdbc.initialize-schema=never")
                 .run(started -> assertThatThrownBy(() -> check(started, 7)).hasMessageContaining("coordination_fence"));
     }
 
     @Test
-    void theNamedOneOfSeveralDataSourcesIsGuarded() {
-        several("orders").run(started -> {
+    void guardUsesTheNamedDataSource() {
+        withTwoDataSources("orders").run(started -> {
             new TransactionTemplate(new JdbcTransactionManager(started.getBean("orders", DataSource.class)))
                     .executeWithoutResult(
                             status -> started.getBean(JdbcFencingGuard.class).check(SEAT, new FencingToken(7)));
@@ -100,21 +100,21 @@ class JdbcFencingAutoConfigurationTests {
     }
 
     @Test
-    void everyTransactionManagerNotesTheEndOfItsTransactions() {
-        embedded.withBean("own", JdbcTransactionManager.class, () -> new JdbcTransactionManager(server("own")))
+    void everyTransactionManagerReportsEndedTransactions() {
+        embedded.withBean("own", JdbcTransactionManager.class, () -> new JdbcTransactionManager(h2DataSource("own")))
                 .run(started -> assertThat(started.getBean("own", JdbcTransactionManager.class)
                                 .getTransactionExecutionListeners())
                         .hasAtLeastOneElementOfType(EndedTransactions.class));
     }
 
     @Test
-    void ofSeveralDataSourcesNoneIsChosen() {
-        several("").run(started -> assertThat(started).hasNotFailed().doesNotHaveBean(JdbcFencingGuard.class));
+    void guardIsNotCreatedForAmbiguousDataSources() {
+        withTwoDataSources("").run(started -> assertThat(started).hasNotFailed().doesNotHaveBean(JdbcFencingGuard.class));
     }
 
     @Test
-    void aNameThatNoDataSourceHasIsRefusedWithTheNamesThatThereAre() {
-        several("nope")
+    void unknownDataSourceNameFailsAndListsCandidates() {
+        withTwoDataSources("nope")
                 .run(started -> assertThat(started)
                         .getFailure()
                         .rootCause()
@@ -124,17 +124,17 @@ class JdbcFencingAutoConfigurationTests {
     }
 
     @Test
-    void aGuardOfTheApplicationTakesThePlaceOfOurs() {
-        embedded.withBean("own", JdbcFencingGuard.class, () -> new JdbcFencingGuard(server("own")))
+    void customGuardReplacesTheDefault() {
+        embedded.withBean("own", JdbcFencingGuard.class, () -> new JdbcFencingGuard(h2DataSource("own")))
                 .run(started ->
                         assertThat(started).getBean(JdbcFencingGuard.class).isSameAs(started.getBean("own")));
     }
 
-    private ApplicationContextRunner several(String named) {
-        ApplicationContextRunner two = context.withPropertyValues("coordination.jdbc.initialize-schema=always")
-                .withBean("orders", DataSource.class, () -> server("orders"))
-                .withBean("invoices", DataSource.class, () -> server("invoices"));
-        return named.isEmpty() ? two : two.withPropertyValues("coordination.jdbc.data-source=" + named);
+    private ApplicationContextRunner withTwoDataSources(String selected) {
+        ApplicationContextRunner runner = context.withPropertyValues("coordination.jdbc.initialize-schema=always")
+                .withBean("orders", DataSource.class, () -> h2DataSource("orders"))
+                .withBean("invoices", DataSource.class, () -> h2DataSource("invoices"));
+        return selected.isEmpty() ? runner : runner.withPropertyValues("coordination.jdbc.data-source=" + selected);
     }
 
     private static void check(ApplicationContext started, long token) {
@@ -153,14 +153,14 @@ class JdbcFencingAutoConfigurationTests {
         return rows == null ? -1 : rows;
     }
 
-    private static DataSource server(String name) {
+    private static DataSource h2DataSource(String name) {
         JdbcDataSource h2 = new JdbcDataSource();
         h2.setURL("jdbc:h2:mem:" + name + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
         return h2;
     }
 
     @Configuration(proxyBeanMethods = false)
-    static class ChecksWhileStarting {
+    static class StartupQueryConfiguration {
 
         @Bean
         Integer fencesAtStart(JdbcTemplate jdbc) {

@@ -41,7 +41,7 @@ class JdbcInboxAutoConfigurationTests {
                     TransactionAutoConfiguration.class));
 
     @Test
-    void theInboxOfTheApplicationKeepsWhatThisNodeHasHandled() {
+    void inboxRecordsMessagesHandledByThisInstance() {
         embedded.run(started -> {
             AtomicInteger handled = new AtomicInteger();
             Inbox inbox = started.getBean(Inbox.class);
@@ -57,7 +57,7 @@ class JdbcInboxAutoConfigurationTests {
     }
 
     @Test
-    void theTableHasTheNameThatIsSet() {
+    void tableNameIsConfigurable() {
         embedded.withPropertyValues("coordination.jdbc.inbox-table=handled").run(started -> {
             started.getBean(Inbox.class).handleOnce("board", MESSAGE, () -> {});
             assertThat(started.getBean(JdbcTemplate.class)
@@ -67,24 +67,24 @@ class JdbcInboxAutoConfigurationTests {
     }
 
     @Test
-    void withoutATransactionManagerOrWithSeveralThereIsNone() {
-        context.withBean("orders", DataSource.class, JdbcInboxAutoConfigurationTests::server)
+    void inboxRequiresExactlyOneTransactionManager() {
+        context.withBean("orders", DataSource.class, JdbcInboxAutoConfigurationTests::h2DataSource)
                 .run(started -> assertThat(started).hasNotFailed().doesNotHaveBean(Inbox.class));
-        embedded.withBean("first", PlatformTransactionManager.class, () -> new JdbcTransactionManager(server()))
-                .withBean("second", PlatformTransactionManager.class, () -> new JdbcTransactionManager(server()))
+        embedded.withBean("first", PlatformTransactionManager.class, () -> new JdbcTransactionManager(h2DataSource()))
+                .withBean("second", PlatformTransactionManager.class, () -> new JdbcTransactionManager(h2DataSource()))
                 .run(started -> assertThat(started).hasNotFailed().doesNotHaveBean(Inbox.class));
     }
 
     @Test
-    void anInboxOfTheApplicationTakesThePlaceOfOurs() {
+    void customInboxReplacesTheDefault() {
         embedded.withBean("own", JdbcInbox.class, () -> {
-                    DataSource other = server();
+                    DataSource other = h2DataSource();
                     return new JdbcInbox(other, new JdbcTransactionManager(other), "box-a");
                 })
                 .run(started -> assertThat(started).getBean(Inbox.class).isSameAs(started.getBean("own")));
     }
 
-    private static DataSource server() {
+    private static DataSource h2DataSource() {
         JdbcDataSource h2 = new JdbcDataSource();
         h2.setURL("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
         return h2;

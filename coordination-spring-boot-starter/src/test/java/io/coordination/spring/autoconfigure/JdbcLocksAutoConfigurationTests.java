@@ -65,7 +65,7 @@ class JdbcLocksAutoConfigurationTests {
                     DataSourceTransactionManagerAutoConfiguration.class));
 
     @Test
-    void oldRowsAreRemovedAlsoWhereAllBeansAreLazy() {
+    void sweeperIsCreatedWithLazyInitialization() {
         context.withInitializer(
                         app -> app.addBeanFactoryPostProcessor(new LazyInitializationBeanFactoryPostProcessor()))
                 .run(app -> assertThat(app.getBeanFactory().containsSingleton("coordinationLockTableSweeper"))
@@ -74,7 +74,7 @@ class JdbcLocksAutoConfigurationTests {
 
     @ParameterizedTest
     @CsvSource({"local, 0", "jdbc, 1"})
-    void theStartTakesOneConnectionAtMost(String store, int connections, @TempDir Path folder) {
+    void startupUsesAtMostOneConnection(String store, int connections, @TempDir Path folder) {
         String database = "jdbc:h2:file:" + folder.resolve("shop");
         ApplicationContextRunner application = context.withConfiguration(AutoConfigurations.of(
                         JdbcInboxAutoConfiguration.class,
@@ -86,7 +86,7 @@ class JdbcLocksAutoConfigurationTests {
                 .withPropertyValues("coordination.jdbc.initialize-schema=always", "spring.datasource.url=" + database)
                 .run(first -> assertThat(first).hasNotFailed());
 
-        AtomicInteger taken = new AtomicInteger();
+        AtomicInteger connectionCount = new AtomicInteger();
         application
                 .withBean(DataSource.class, () -> new HikariDataSource() {
                     {
@@ -95,12 +95,12 @@ class JdbcLocksAutoConfigurationTests {
 
                     @Override
                     public Connection getConnection() throws SQLException {
-                        taken.incrementAndGet();
+                        connectionCount.incrementAndGet();
                         return super.getConnection();
                     }
                 })
                 .run(second -> assertThat(second).hasNotFailed());
-        assertThat(taken).hasValue(connections);
+        assertThat(connectionCount).hasValue(connections);
     }
 
     private static String url(String name) {
@@ -108,21 +108,21 @@ class JdbcLocksAutoConfigurationTests {
     }
 
     @Test
-    void instancesWithOneDatabaseExcludeEachOther() {
+    void instancesSharingADatabaseExcludeEachOther() {
         ApplicationContextRunner shared = context.withPropertyValues(url("shared"));
-        shared.run(here -> shared.withPropertyValues("coordination.node-id=there")
-                .run(there -> {
-                    DistributedLockManager locksHere = here.getBean(DistributedLockManager.class);
-                    DistributedLockManager locksThere = there.getBean(DistributedLockManager.class);
-                    assertThat(here).hasSingleBean(ThreadedLeaseStore.class);
-                    assertThat(here.getBean(CoordinationNode.class).scope()).isEqualTo("table coordination_lock");
+        shared.run(first -> shared.withPropertyValues("coordination.node-id=there")
+                .run(second -> {
+                    DistributedLockManager firstLocks = first.getBean(DistributedLockManager.class);
+                    DistributedLockManager secondLocks = second.getBean(DistributedLockManager.class);
+                    assertThat(first).hasSingleBean(ThreadedLeaseStore.class);
+                    assertThat(first.getBean(CoordinationNode.class).scope()).isEqualTo("table coordination_lock");
 
-                    Lease lease = locksHere.acquire(SEAT);
-                    assertThat(locksThere.tryAcquire(SEAT, ONCE)).isEmpty();
-                    CompletableFuture<Lease> waiting = locksThere.acquireAsync(SEAT, locksThere.optionsFor(SEAT));
+                    Lease lease = firstLocks.acquire(SEAT);
+                    assertThat(secondLocks.tryAcquire(SEAT, ONCE)).isEmpty();
+                    CompletableFuture<Lease> waiting = secondLocks.acquireAsync(SEAT, secondLocks.optionsFor(SEAT));
                     Awaitility.await()
                             .untilAsserted(
-                                    () -> assertThat(locksThere.status(SEAT).map(LockStatus::elsewhere))
+                                    () -> assertThat(secondLocks.status(SEAT).map(LockStatus::elsewhere))
                                             .contains(new LockStatus.Elsewhere(
                                                     lease.holder().process(), lease.token())));
                     lease.close();
@@ -133,14 +133,14 @@ class JdbcLocksAutoConfigurationTests {
     }
 
     @Test
-    void whoeverTakesTheLeaseLeadsWhereNoInstancesAreListed() {
+    void leaseHolderLeadsWithoutListedMembers() {
         context.withPropertyValues(url("leads"), "coordination.election.groups.expiry.priority=1")
                 .run(started -> Awaitility.await()
                         .until(() -> started.getBean(InstanceCoordinator.class).isLeader("expiry")));
     }
 
     @Test
-    void aTransactionOnTheOnlyConnectionCostsNoLease() {
+    void leaseIsRenewedWhileTransactionHoldsOnlyConnection() {
         context.withPropertyValues(
                         url("one"), "spring.datasource.hikari.maximum-pool-size=1", "coordination.locks.lease=4s")
                 .run(started -> new TransactionTemplate(started.getBean(PlatformTransactionManager.class))
@@ -160,20 +160,20 @@ class JdbcLocksAutoConfigurationTests {
     }
 
     @Test
-    void anUnknownPoolIsUsedWithAWarningAndNamedWhenItIsExhausted(CapturedOutput output) {
+    void unknownPoolLogsWarningAndIsNamedWhenExhausted(CapturedOutput output) {
         try (HikariDataSource pool = new HikariDataSource()) {
             pool.setJdbcUrl("jdbc:h2:mem:unknown-pool");
             pool.setMaximumPoolSize(1);
-            context.withBean(DataSource.class, () -> new HomeMadePool(pool)).run(started -> {
+            context.withBean(DataSource.class, () -> new CustomPool(pool)).run(started -> {
                 DistributedLockManager locks = started.getBean(DistributedLockManager.class);
                 locks.run(SEAT, lease -> {});
 
-                try (Connection only = pool.getConnection()) {
-                    assertThat(only.isClosed()).isFalse();
+                try (Connection onlyConnection = pool.getConnection()) {
+                    assertThat(onlyConnection.isClosed()).isFalse();
                     assertThatExceptionOfType(LockNotAcquiredException.class)
                             .isThrownBy(() -> locks.acquire(SEAT, ONCE.withWaitAtMost(Duration.ofMillis(500))))
                             .withMessageContainingAll(
-                                    "The connection pool " + HomeMadePool.class.getName(), "exhausted")
+                                    "The connection pool " + CustomPool.class.getName(), "exhausted")
                             .withMessageNotContaining("check the store");
                 }
                 assertThat(output.getAll()).containsOnlyOnce("Locks cannot open dedicated connections");
@@ -182,28 +182,28 @@ class JdbcLocksAutoConfigurationTests {
     }
 
     @Test
-    void anExhaustedPoolOfHikariIsNamed() throws Exception {
+    void exhaustedHikariPoolIsNamed() throws Exception {
         try (HikariDataSource pool = new HikariDataSource()) {
             pool.setJdbcUrl("jdbc:h2:mem:exhausted");
             pool.setPoolName("orders");
             pool.setMaximumPoolSize(1);
             JdbcLeaseStore store =
                     new JdbcLeaseStore(pool, new LockTable(LockTable.DEFAULT_NAME), Duration.ofMinutes(1), null);
-            Connection only = pool.getConnection();
+            Connection onlyConnection = pool.getConnection();
 
             CompletableFuture<?> waiting = CompletableFuture.runAsync(store::warning);
 
             Awaitility.await()
                     .untilAsserted(() -> assertThat(store.bottleneck()).startsWith("The connection pool orders "));
-            only.close();
+            onlyConnection.close();
             waiting.join();
             assertThat(store.bottleneck()).isNull();
         }
     }
 
     @Test
-    void aDataSourceThatIsSetAsideForLocksIsUsedAsItIs() {
-        AtomicInteger taken = new AtomicInteger();
+    void dedicatedLockDataSourceIsUsedDirectly() {
+        AtomicInteger connectionCount = new AtomicInteger();
         context.withPropertyValues("coordination.jdbc.data-source=forLocks")
                 .withBean(
                         "business",
@@ -218,19 +218,19 @@ class JdbcLocksAutoConfigurationTests {
                                         new DriverManagerDataSource("jdbc:h2:mem:aside;DB_CLOSE_DELAY=-1")) {
                                     @Override
                                     public Connection getConnection() throws SQLException {
-                                        taken.incrementAndGet();
+                                        connectionCount.incrementAndGet();
                                         return super.getConnection();
                                     }
                                 })
                 .run(started -> {
-                    taken.set(0);
+                    connectionCount.set(0);
                     started.getBean(DistributedLockManager.class).run(SEAT, lease -> {});
-                    assertThat(taken).hasValue(2);
+                    assertThat(connectionCount).hasValue(2);
                 });
     }
 
     @Test
-    void connectionDetailsAreFollowed(CapturedOutput output) {
+    void connectionDetailsAreUsed(CapturedOutput output) {
         JdbcConnectionDetails details = new JdbcConnectionDetails() {
             @Override
             public String getUsername() {
@@ -261,7 +261,7 @@ class JdbcLocksAutoConfigurationTests {
 
     @ParameterizedTest
     @ValueSource(strings = {"always", "never"})
-    void anUnsupportedDatabaseIsRefusedBeforeAnyTableIsCreated(String initialization) {
+    void unsupportedDatabaseIsRejectedBeforeCreatingTables(String initialization) {
         String database = "jdbc:hsqldb:mem:unsupported";
         context.withConfiguration(
                         AutoConfigurations.of(JdbcFencingAutoConfiguration.class, JdbcInboxAutoConfiguration.class))
@@ -280,7 +280,7 @@ class JdbcLocksAutoConfigurationTests {
     }
 
     @Test
-    void withoutLocksInItAnUnsupportedDatabaseStillHasAGuard() {
+    void guardWorksOnDatabaseThatDoesNotSupportLocks() {
         context.withConfiguration(AutoConfigurations.of(JdbcFencingAutoConfiguration.class))
                 .withPropertyValues("spring.datasource.url=jdbc:hsqldb:mem:guarded", "coordination.store=local")
                 .run(started -> new TransactionTemplate(started.getBean(PlatformTransactionManager.class))
@@ -293,7 +293,7 @@ class JdbcLocksAutoConfigurationTests {
     }
 
     @Test
-    void withoutADatabaseItIsSaidWhatIsMissing() {
+    void missingDataSourceFailsStartup() {
         new ApplicationContextRunner()
                 .withPropertyValues("coordination.store=jdbc")
                 .withConfiguration(
@@ -307,7 +307,7 @@ class JdbcLocksAutoConfigurationTests {
     }
 
     @Test
-    void aDatabaseThatCannotKeepLocksIsSaidAtTheStart() {
+    void unsupportedDatabaseModeFailsStartup() {
         context.withPropertyValues(url("oracle") + ";MODE=Oracle")
                 .run(failed -> assertThat(failed)
                         .getFailure()
@@ -318,7 +318,7 @@ class JdbcLocksAutoConfigurationTests {
     }
 
     @Test
-    void aMissingTableIsSaidAtTheStart() {
+    void missingTableFailsStartup() {
         context.withPropertyValues(url("missing"), "coordination.jdbc.initialize-schema=never")
                 .run(failed -> assertThat(failed)
                         .getFailure()
@@ -332,11 +332,11 @@ class JdbcLocksAutoConfigurationTests {
                                                 "initialize-schema")));
     }
 
-    private static final class HomeMadePool extends AbstractDataSource {
+    private static final class CustomPool extends AbstractDataSource {
 
         private final DataSource pool;
 
-        HomeMadePool(DataSource pool) {
+        CustomPool(DataSource pool) {
             this.pool = pool;
         }
 

@@ -52,7 +52,7 @@ class JdbcOutboxAutoConfigurationTests {
                     TransactionAutoConfiguration.class));
 
     @Test
-    void aDurableMessageGoesWithTheTransactionOfTheApplication() {
+    void durableMessageJoinsApplicationTransaction() {
         embedded.withBean(MeterRegistry.class, SimpleMeterRegistry::new)
                 .withBean(Books.class)
                 .withPropertyValues("coordination.jdbc.outbox-table=letters")
@@ -89,13 +89,13 @@ class JdbcOutboxAutoConfigurationTests {
     }
 
     @Test
-    void withoutADurableTopicThereIsNoOutbox() {
+    void outboxIsNotCreatedWithoutDurableTopic() {
         embedded.withPropertyValues("coordination.messages.topics.sales.publish=after-commit")
                 .run(started -> assertThat(started).hasNotFailed().doesNotHaveBean(Outbox.class));
     }
 
     @Test
-    void withoutADatabaseOrATableTheStartSaysWhatToDo() {
+    void missingDatabaseOrTableFailsStartupWithAdvice() {
         context.run(started -> assertThat(started)
                 .getFailure()
                 .rootCause()

@@ -29,7 +29,7 @@ class JobsWithVotersTests {
     private static final Queue<Instant> TICKS = new ConcurrentLinkedQueue<>();
 
     @Test
-    void eachTickRunsOnceAndTheHistorySurvivesARollingRestart() {
+    void ticksRunOnceAndHistorySurvivesRollingRestart() {
         try (Instances instances =
                 new Instances(Application.class, WebApplicationType.NONE, "--spring.main.lazy-initialization=true")) {
             instances.start("box-a", "--jobs=true");
@@ -55,9 +55,9 @@ class JobsWithVotersTests {
         }
     }
 
-    private static void awaitTicks(int further) {
-        int wanted = TICKS.size() + further;
-        Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> TICKS.size() >= wanted);
+    private static void awaitTicks(int count) {
+        int target = TICKS.size() + count;
+        Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> TICKS.size() >= target);
     }
 
     private static List<JobRun> awaitHistory(Instances instances, String node, String job) {

@@ -85,7 +85,7 @@ class LocksAtShutdownTests {
     }
 
     @Test
-    void aReleaseThatTheStoreDoesNotConfirmIsNotAwaited() throws InterruptedException {
+    void shutdownDoesNotAwaitUnconfirmedRelease() throws InterruptedException {
         try (Wire wire = new Wire(0, port)) {
             var app = start(new LettuceConnectionFactory("localhost", wire.port()));
             Lease lease = locks(app).acquire(EXPORT);
@@ -99,7 +99,7 @@ class LocksAtShutdownTests {
     }
 
     @Test
-    void theStoreKeepsAMinimumHoldThatIsNotAwaited() throws InterruptedException {
+    void minimumHoldOutlivesShutdown() throws InterruptedException {
         var app = start(lettuce());
         locks(app).run(EXPORT, ONCE.withLease(Duration.ofSeconds(4)).withMinimumHold(Duration.ofHours(1)), lease -> {});
 
@@ -110,10 +110,10 @@ class LocksAtShutdownTests {
     }
 
     @Test
-    void anOperationThatClosesTheApplicationIsNotAwaitedAndKeepsItsLock() throws InterruptedException {
+    void operationThatClosesTheApplicationKeepsItsLock() throws InterruptedException {
         DistributedLockManager other = locks(start(lettuce()));
         var app = start(lettuce());
-        AtomicBoolean isKept = new AtomicBoolean();
+        AtomicBoolean isStillHeld = new AtomicBoolean();
         CountDownLatch checked = new CountDownLatch(1);
 
         app.getBean(AtomicOperationExecutor.class)
@@ -121,7 +121,7 @@ class LocksAtShutdownTests {
                             app.close();
                             // Closing has cancelled this operation
                             Thread.interrupted();
-                            isKept.set(other.tryAcquire(EXPORT, ONCE).isEmpty());
+                            isStillHeld.set(other.tryAcquire(EXPORT, ONCE).isEmpty());
                             checked.countDown();
                             return "closed";
                         })
@@ -129,11 +129,11 @@ class LocksAtShutdownTests {
                         .withLock(EXPORT, ONCE.withLease(Duration.ofMinutes(10))));
 
         checked.await();
-        assertThat(isKept).isTrue();
+        assertThat(isStillHeld).isTrue();
     }
 
     @Test
-    void aLeaseThatTheClosingThreadHasPassedOnIsAwaited() throws InterruptedException {
+    void shutdownAwaitsLeasePassedToAnotherThread() throws InterruptedException {
         var app = start(lettuce());
         SmartLifecycle phase = app.getBean("coordinationLockManagerLifecycle", SmartLifecycle.class);
         Lease lease = locks(app).acquire(EXPORT);
@@ -149,7 +149,7 @@ class LocksAtShutdownTests {
 
     @ParameterizedTest
     @ValueSource(strings = {"Lettuce", "a subclass of Jedis"})
-    void aJobThatOutlastsAllPhasesKeepsItsLeaseAndReleasesIt(String client) throws Exception {
+    void jobOutlastingAllPhasesRenewsAndReleasesItsLease(String client) throws Exception {
         RedisConnectionFactory redis = client.equals("Lettuce")
                 ? lettuce()
                 : new JedisConnectionFactory(new RedisStandaloneConfiguration("localhost", port)) {};
@@ -159,10 +159,10 @@ class LocksAtShutdownTests {
                 "--spring.task.scheduling.shutdown.await-termination=true",
                 "--spring.task.scheduling.shutdown.await-termination-period=60s");
         Lease lease = locks(app).acquire(EXPORT, ONCE.withLease(Duration.ofSeconds(5)));
-        CountDownLatch phasesAreOver = app.getBean(LastPhase.class).stopped;
+        CountDownLatch lastPhaseStopped = app.getBean(LastPhase.class).stopped;
         Future<?> job = app.getBean(ThreadPoolTaskScheduler.class).submit(() -> {
             try (lease) {
-                phasesAreOver.await();
+                lastPhaseStopped.await();
                 Duration before = lease.remaining();
                 await().atMost(Duration.ofSeconds(10))
                         .until(() -> lease.remaining().compareTo(before) > 0);
@@ -179,7 +179,7 @@ class LocksAtShutdownTests {
     }
 
     @Test
-    void locksDoNotStartTheConnectionsOfAStoppedApplication() {
+    void locksDoNotRestartConnectionsOfStoppedApplication() {
         LettuceConnectionFactory redis = lettuce();
         var app = start(redis);
 

@@ -28,7 +28,7 @@ import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactor
 class LostWakeUpsTests {
 
     private static final Resource SEAT = Resource.of("seat", "lost wake-ups");
-    private static final LockOptions PATIENT =
+    private static final LockOptions LONG_WAIT =
             LockOptions.defaults().withLease(Duration.ofHours(1)).withWaitAtMost(Duration.ofMinutes(1));
 
     static final ApplicationContextRunner CONTEXT = new ApplicationContextRunner()
@@ -40,44 +40,44 @@ class LostWakeUpsTests {
                     DataSourceAutoConfiguration.class));
 
     @Test
-    void inADatabaseWithoutNotifications() {
-        theNextOneComes(CONTEXT.withPropertyValues(
+    void waiterPollsDatabaseWithoutNotifications() {
+        assertWaiterAcquiresReleasedLock(CONTEXT.withPropertyValues(
                 "coordination.store=jdbc", "spring.datasource.url=jdbc:h2:mem:waiters;DB_CLOSE_DELAY=-1"));
     }
 
     @Test
-    void inARedisWhoseUserHasNoRightToChannels() {
+    void waiterPollsRedisWithoutChannelPermission() {
         try (RedisConnection admin = RealRedis.connections().getConnection()) {
             Object unused = admin.execute("ACL", bytes("SETUSER silent on >secret ~* +@all resetchannels"));
         }
-        RedisStandaloneConfiguration silent = new RedisStandaloneConfiguration(
+        RedisStandaloneConfiguration restricted = new RedisStandaloneConfiguration(
                 "localhost", RealRedis.connections().getPort());
-        silent.setUsername("silent");
-        silent.setPassword("secret");
-        theNextOneComes(CONTEXT.withPropertyValues("coordination.store=redis")
-                .withBean(RedisConnectionFactory.class, () -> new LettuceConnectionFactory(silent)));
+        restricted.setUsername("silent");
+        restricted.setPassword("secret");
+        assertWaiterAcquiresReleasedLock(CONTEXT.withPropertyValues("coordination.store=redis")
+                .withBean(RedisConnectionFactory.class, () -> new LettuceConnectionFactory(restricted)));
     }
 
     @Test
-    void inARedisCluster(@TempDir Path folder) throws IOException {
+    void waiterPollsRedisCluster(@TempDir Path folder) throws IOException {
         try (RedisCluster cluster = new RedisCluster(folder)) {
-            theNextOneComes(CONTEXT.withPropertyValues("coordination.store=redis")
+            assertWaiterAcquiresReleasedLock(CONTEXT.withPropertyValues("coordination.store=redis")
                     .withBean(RedisConnectionFactory.class, cluster::connections));
         }
     }
 
-    private static byte[][] bytes(String words) {
-        return Arrays.stream(words.split(" ")).map(String::getBytes).toArray(byte[][]::new);
+    private static byte[][] bytes(String command) {
+        return Arrays.stream(command.split(" ")).map(String::getBytes).toArray(byte[][]::new);
     }
 
-    static void theNextOneComes(ApplicationContextRunner shared) {
+    static void assertWaiterAcquiresReleasedLock(ApplicationContextRunner shared) {
         shared.withPropertyValues("coordination.node-id=here")
                 .run(here -> shared.withPropertyValues("coordination.node-id=there")
                         .run(there -> {
                             DistributedLockManager waiter = there.getBean(DistributedLockManager.class);
                             Lease held =
-                                    here.getBean(DistributedLockManager.class).acquire(SEAT, PATIENT);
-                            CompletableFuture<Lease> next = waiter.acquireAsync(SEAT, PATIENT);
+                                    here.getBean(DistributedLockManager.class).acquire(SEAT, LONG_WAIT);
+                            CompletableFuture<Lease> next = waiter.acquireAsync(SEAT, LONG_WAIT);
                             Awaitility.await("refused")
                                     .until(() ->
                                             waiter.locks().stream().anyMatch(status -> status.heldElsewhere() != null));

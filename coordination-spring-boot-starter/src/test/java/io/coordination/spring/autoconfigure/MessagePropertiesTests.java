@@ -26,22 +26,22 @@ class MessagePropertiesTests {
             new ApplicationContextRunner().withUserConfiguration(Properties.class);
 
     @Test
-    void withoutSettingsMessagesAreAsInCore() {
-        bound(messages -> {
+    void defaultsMatchCoreDefaults() {
+        withBoundProperties(messages -> {
             assertThat(messages.settings()).isEqualTo(MessageSettings.defaults());
             assertThat(messages.topics()).isEmpty();
         });
     }
 
     @Test
-    void everythingCanBeSet() {
-        bound(
+    void allPropertiesAreBound() {
+        withBoundProperties(
                 messages -> {
                     assertThat(messages.settings())
                             .isEqualTo(new MessageSettings(64, 1 << 20, 2 << 20, Duration.ofMinutes(5)));
                     MessageProperties.Topic topic = messages.topics().get("seats");
                     assertThat(topic).isNotNull();
-                    assertThat(topic.over(SubscriberOptions.defaults()))
+                    assertThat(topic.applyTo(SubscriberOptions.defaults()))
                             .isEqualTo(new SubscriberOptions(
                                     4, 3, Duration.ofSeconds(1), Duration.ofSeconds(2), Duration.ofSeconds(5), null));
                     assertThat(messages.publishing()).isEqualTo(Map.of("seats", Publishing.AFTER_COMMIT));
@@ -60,7 +60,7 @@ class MessagePropertiesTests {
     }
 
     @Test
-    void everyWrongValueIsReportedAtOnce(CapturedOutput output) {
+    void allInvalidValuesAreReportedTogether(CapturedOutput output) {
         SpringApplication application = new SpringApplication(Properties.class);
         application.setWebApplicationType(WebApplicationType.NONE);
         application.setDefaultProperties(Map.of(
@@ -91,7 +91,7 @@ class MessagePropertiesTests {
                 .contains("coordination.messages.topics[seats].timeout", "timeout must be positive");
     }
 
-    private void bound(Consumer<MessageProperties> check, String... settings) {
+    private void withBoundProperties(Consumer<MessageProperties> check, String... settings) {
         context.withPropertyValues(settings)
                 .run(started -> check.accept(
                         started.getBean(CoordinationProperties.class).messages()));

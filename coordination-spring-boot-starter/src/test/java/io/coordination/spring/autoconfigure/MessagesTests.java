@@ -54,7 +54,7 @@ class MessagesTests {
     @BeforeEach
     void startAll() {
         instances.startAll();
-        awaitEverybody();
+        awaitAllJoined();
         Instances.VOTERS.forEach(node -> board(node).clear());
     }
 
@@ -64,7 +64,7 @@ class MessagesTests {
     }
 
     @Test
-    void whatOneInstancePublishesEveryInstanceIsGivenOnceAndInOrder() throws Exception {
+    void everyInstanceReceivesEachMessageOnceInOrder() throws Exception {
         for (int i = 0; i < 50; i++) {
             publish("box-a", new Sale("A-" + i, i));
         }
@@ -79,7 +79,7 @@ class MessagesTests {
     }
 
     @Test
-    void nobodyIsGivenAnAnswerBeforeItsQuestion() throws Exception {
+    void replyIsNeverDeliveredBeforeItsQuestion() throws Exception {
         for (int i = 0; i < 30; i++) {
             synchronizer(Instances.VOTERS.get(i % 3)).publish("talk", "question " + i);
         }
@@ -98,7 +98,7 @@ class MessagesTests {
     }
 
     @Test
-    void whatCannotBeHandledIsLoggedOnceAndIsAnEvent(CapturedOutput output) throws Exception {
+    void deadLetterIsLoggedOnceAndPublishedAsEvent(CapturedOutput output) throws Exception {
         MessageId id = publish("box-a", new Sale("cursed", 13));
         publish("box-a", new Sale("A-12", 7));
 
@@ -117,7 +117,7 @@ class MessagesTests {
     }
 
     @Test
-    void aDeadLetterIsGivenAgainOnlyWhereThatIsWanted() throws Exception {
+    void deadLetterIsRedeliveredOnlyOnRequestingInstance() throws Exception {
         publish("box-a", new Sale("cursed", 13));
         await().until(() ->
                 Instances.VOTERS.stream().allMatch(node -> board(node).letters.size() == 1));
@@ -135,20 +135,20 @@ class MessagesTests {
     }
 
     @Test
-    void anInstanceThatRestartsTakesPartAgain() throws Exception {
+    void restartedInstanceRejoins() throws Exception {
         publish("box-a", new Sale("A-1", 1));
         instances.stop("box-b");
         publish("box-a", new Sale("A-2", 2));
 
         instances.start("box-b");
-        awaitEverybody();
+        awaitAllJoined();
         publish("box-b", new Sale("A-3", 3));
 
         assertThat(board("box-b").sales).contains(new Sale("A-3", 3));
         assertThat(board("box-c").sales).extracting(Sale::price).containsExactly(1, 2, 3);
     }
 
-    private void awaitEverybody() {
+    private void awaitAllJoined() {
         for (String node : Instances.VOTERS) {
             await(node + " has joined all other instances")
                     .atMost(Duration.ofSeconds(60))
@@ -221,16 +221,16 @@ class MessagesTests {
         }
 
         @CausalListener("talk")
-        void heard(String words) {
-            talk.add(words);
-            if (words.startsWith("question")) {
+        void onTalk(String text) {
+            talk.add(text);
+            if (text.startsWith("question")) {
                 String self = messages.status().process().nodeId();
-                messages.publish("talk", self + " answers " + words);
+                messages.publish("talk", self + " answers " + text);
             }
         }
 
         @EventListener
-        void couldNotBeHandled(DeadLetter letter) {
+        void onDeadLetter(DeadLetter letter) {
             letters.add(letter);
         }
     }

@@ -3,7 +3,7 @@ package io.coordination.spring.autoconfigure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.ProcessId;
-import io.coordination.jdbc.CopiesOnAStore;
+import io.coordination.jdbc.StoreBackedInstances;
 import io.coordination.jdbc.JdbcRegistry;
 import io.coordination.jdbc.LockTable;
 import io.coordination.redis.RealRedis;
@@ -32,12 +32,12 @@ class NodeIdClaimTests {
     private final String prefix = "names-" + UUID.randomUUID();
     private final RedisRegistry registry = new RedisRegistry(RealRedis.connections(), prefix, prefix);
     private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(5);
-    private final List<AutoCloseable> taken = new CopyOnWriteArrayList<>();
+    private final List<AutoCloseable> toClose = new CopyOnWriteArrayList<>();
 
     @AfterEach
     void close() throws Exception {
         threads.shutdownNow();
-        for (AutoCloseable each : taken) {
+        for (AutoCloseable each : toClose) {
             each.close();
         }
     }
@@ -53,7 +53,7 @@ class NodeIdClaimTests {
 
     private String take(NodeIdClaim claim, HostNames names) {
         NodeName name = claim.take(names);
-        taken.addAll(List.of(claim, name));
+        toClose.addAll(List.of(claim, name));
         return name.name();
     }
 
@@ -65,7 +65,7 @@ class NodeIdClaimTests {
     }
 
     @Test
-    void containersThatStartAtOnceGetTheLowestNumbers() {
+    void concurrentlyStartingContainersGetLowestNumbers() {
         List<CompletableFuture<String>> names = Stream.generate(
                         () -> CompletableFuture.supplyAsync(() -> take(container("host")), threads))
                 .limit(4)
@@ -75,8 +75,8 @@ class NodeIdClaimTests {
     }
 
     @Test
-    void anApplicationLeavesItsHostNameToACopyThatRunsElsewhere() {
-        String host = NodeName.ofThisMachine(System.getenv());
+    void hostNameInUseOnAnotherMachineIsSkipped() {
+        String host = NodeName.localHostName(System.getenv());
         keepRegistered(host);
         ApplicationContextRunner application = LostWakeUpsTests.CONTEXT
                 .withPropertyValues("coordination.store=redis", "coordination.redis.prefix=" + prefix)
@@ -86,17 +86,17 @@ class NodeIdClaimTests {
                                 "localhost", RealRedis.connections().getPort()));
 
         application.run(
-                copy -> assertThat(copy.getBean(CoordinationNode.class).id()).isEqualTo(host + ".2"));
+                instance -> assertThat(instance.getBean(CoordinationNode.class).id()).isEqualTo(host + ".2"));
         application
                 .withPropertyValues("coordination.node-id=" + host)
-                .run(copy ->
-                        assertThat(copy.getBean(CoordinationNode.class).id()).isEqualTo(host));
+                .run(instance ->
+                        assertThat(instance.getBean(CoordinationNode.class).id()).isEqualTo(host));
     }
 
     @Test
-    void theSuccessorOfAKilledCopyGetsItsNameBesideARunningOne() {
+    void successorOfKilledInstanceGetsItsName() {
         HostNames machine = container("host");
-        taken.add(machine.takeLowest(name -> true));
+        toClose.add(machine.acquireLowest(name -> true));
         keepRegistered("host");
         registry.put("1".repeat(32), new ProcessId("host.2", 1), "killed", Duration.ofMillis(1_500));
 
@@ -104,34 +104,34 @@ class NodeIdClaimTests {
     }
 
     @Test
-    void theSuccessorOfACopyThatWasKilledWhileItStartedGetsItsName() {
+    void successorOfInstanceKilledDuringStartupGetsItsName() {
         registry.reserve("host", OTHER, Duration.ofMillis(500));
         assertThat(take(container("host"))).isEqualTo("host");
     }
 
     @Test
-    void aReservationEndsWhenTheApplicationHasStarted() {
+    void reservationIsReleasedAfterStartup() {
         NodeIdClaim claim = new NodeIdClaim(registry, registry);
         take(claim, container("host"));
         assertThat(registry.reserve("host", OTHER, HOUR).claimant()).isNotEqualTo(OTHER);
 
         claim.start();
 
-        CopiesOnAStore.eventually(() ->
+        StoreBackedInstances.eventually(() ->
                 assertThat(registry.reserve("host", OTHER, HOUR).claimant()).isEqualTo(OTHER));
     }
 
     @Test
-    void withoutTheStoreOnlyLocalhostGetsARandomNumber() {
-        JdbcRegistry away = new JdbcRegistry(
+    void onlyLocalhostGetsRandomNumberWithoutStore() {
+        JdbcRegistry unavailable = new JdbcRegistry(
                 new DriverManagerDataSource("jdbc:h2:mem:absent;IFEXISTS=TRUE"),
                 new LockTable(LockTable.DEFAULT_NAME),
                 "shop",
                 HOUR);
         HostNames machine = container("host");
 
-        assertThat(take(new NodeIdClaim(away, away), machine)).isEqualTo("host");
-        assertThat(take(new NodeIdClaim(away, away), machine)).isEqualTo("host.2");
-        assertThat(take(new NodeIdClaim(away, away), container("localhost"))).matches("localhost\\.\\d{9}");
+        assertThat(take(new NodeIdClaim(unavailable, unavailable), machine)).isEqualTo("host");
+        assertThat(take(new NodeIdClaim(unavailable, unavailable), machine)).isEqualTo("host.2");
+        assertThat(take(new NodeIdClaim(unavailable, unavailable), container("localhost"))).matches("localhost\\.\\d{9}");
     }
 }

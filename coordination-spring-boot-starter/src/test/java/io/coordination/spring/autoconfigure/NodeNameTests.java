@@ -10,20 +10,20 @@ import org.junit.jupiter.api.Test;
 class NodeNameTests {
 
     @Test
-    void theEnvironmentGoesBeforeTheResolver() {
-        assertThat(NodeName.ofThisMachine(Map.of("HOSTNAME", "pod-7"))).isEqualTo("pod-7");
-        assertThat(NodeName.ofThisMachine(Map.of("HOSTNAME", " ", "COMPUTERNAME", "DESK")))
+    void environmentTakesPrecedenceOverResolver() {
+        assertThat(NodeName.localHostName(Map.of("HOSTNAME", "pod-7"))).isEqualTo("pod-7");
+        assertThat(NodeName.localHostName(Map.of("HOSTNAME", " ", "COMPUTERNAME", "DESK")))
                 .isEqualTo("DESK");
     }
 
     @Test
-    void withoutItTheResolverIsAsked() {
+    void resolverIsUsedWithoutEnvironmentVariable() {
         String resolved;
         try {
             resolved = InetAddress.getLocalHost().getHostName();
         } catch (UnknownHostException nameWithoutAddress) {
             resolved = "localhost";
         }
-        assertThat(NodeName.ofThisMachine(Map.of())).isEqualTo(resolved);
+        assertThat(NodeName.localHostName(Map.of())).isEqualTo(resolved);
     }
 }

@@ -1,6 +1,6 @@
 package io.coordination.spring.autoconfigure;
 
-import static io.coordination.jdbc.CopiesOnAStore.eventually;
+import static io.coordination.jdbc.StoreBackedInstances.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.annotation.CausalListener;
@@ -9,7 +9,7 @@ import io.coordination.causal.Guarantee;
 import io.coordination.causal.PublishOptions;
 import io.coordination.causal.Subscriber;
 import io.coordination.causal.SubscriberOptions;
-import io.coordination.jdbc.CopiesOnAStore;
+import io.coordination.jdbc.StoreBackedInstances;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
@@ -47,10 +47,10 @@ class NormalStopsTests {
             Pattern.compile(" (WARN|ERROR) .*(coordination\\.causal|MessageSubscribers|is shutting down)");
 
     @RegisterExtension
-    final CopiesOnAStore copies = new CopiesOnAStore();
+    final StoreBackedInstances instances = new StoreBackedInstances();
 
     @Test
-    void aListedMemberGetsWhatIsPublishedRightAfterItsStart(CapturedOutput output) {
+    void listedInstanceReceivesMessagesRightAfterStartup(CapturedOutput output) {
         try (Instances members = new Instances(
                 Member.class,
                 WebApplicationType.NONE,
@@ -61,86 +61,86 @@ class NormalStopsTests {
                 members.start(node);
             }
             members.start("worker", "--coordination.peers.role=worker");
-            expectEverywhere(members.instance("box-a"), "first", members.all());
+            assertReceivedByAll(members.instance("box-a"), "first", members.all());
             members.stop("box-c");
             members.start("box-c");
-            expectEverywhere(members.instance("worker"), "after the voter", members.all());
+            assertReceivedByAll(members.instance("worker"), "after the voter", members.all());
             members.stop("worker");
             members.start("worker", "--coordination.peers.role=worker");
-            expectEverywhere(members.instance("box-b"), "after the worker", members.all());
-            stopAtOnce(members.all());
+            assertReceivedByAll(members.instance("box-b"), "after the worker", members.all());
+            stopConcurrently(members.all());
         }
         assertThat(output.toString()).doesNotContainPattern(WARNING);
     }
 
     @ParameterizedTest
     @CsvSource({"H2,true", "POSTGRESQL,false"})
-    void aStoppedCopyWithAnInboxDelaysNoOtherAndGetsItsMessagesLater(
+    void stoppedInstanceWithInboxCatchesUpAfterRestart(
             String store, boolean isDirect, CapturedOutput output) {
-        Function<String, ConfigurableApplicationContext> start = node -> copies.start(
+        Function<String, ConfigurableApplicationContext> start = node -> instances.start(
                 store,
-                List.of(Copy.class, Totals.class),
-                "--coordination.node-id=" + node + "-" + copies.application,
+                List.of(Application.class, Totals.class),
+                "--coordination.node-id=" + node + "-" + instances.application,
                 "--coordination.peers.direct=" + isDirect,
                 "--coordination.messages.patience=10m");
-        var staying = start.apply("a");
+        var remaining = start.apply("a");
         start.apply("b").close();
-        messages(staying)
+        messages(remaining)
                 .publish("sales", "A-12", PublishOptions.defaults().withGuarantee(Guarantee.HANDLED))
                 .toCompletableFuture()
                 .join();
         var restarted = start.apply("b");
         eventually(() -> assertThat(restarted.getBean(Totals.class).counted()).containsExactly("A-12"));
         restarted.close();
-        messages(staying).publish("sales", "A-13");
-        staying.close();
+        messages(remaining).publish("sales", "A-13");
+        remaining.close();
         assertThat(output.toString()).doesNotContainPattern(WARNING);
     }
 
     @Test
-    void copiesThatPublishStopAtOnce(CapturedOutput output) {
+    void publishingInstancesStopConcurrentlyWithoutWarnings(CapturedOutput output) {
         for (int i = 0; i < 3; i++) {
-            copies.start("REDIS", List.of(Copy.class, Prices.class), "--coordination.peers.direct=false");
+            instances.start("REDIS", List.of(Application.class, Prices.class), "--coordination.peers.direct=false");
         }
-        stopAtOnce(copies.running);
+        stopConcurrently(instances.running);
         assertThat(output.toString()).doesNotContainPattern(WARNING);
     }
 
     @Test
-    void aDurableBacklogStaysInTheOutbox(CapturedOutput output) {
-        var copy = copies.start(
+    void durableBacklogStaysInOutbox(CapturedOutput output) {
+        var instance = instances.start(
                 "H2",
-                List.of(Copy.class),
+                List.of(Application.class),
                 "--coordination.messages.topics.mails.publish=durable",
                 "--coordination.messages.window=4");
-        JdbcTemplate database = new JdbcTemplate(copy.getBean(DataSource.class));
+        JdbcTemplate database = new JdbcTemplate(instance.getBean(DataSource.class));
         // The listener fails once, and the backlog waits for its next attempt
         Duration hour = Duration.ofHours(1);
-        messages(copy)
+        messages(instance)
                 .subscribe(Subscriber.of("mails", String.class, message -> {
                             throw new IOException("The mail server is down.");
                         })
                         .withOptions(SubscriberOptions.defaults().withBackoff(hour, hour)));
         for (int i = 0; i < 100; i++) {
-            messages(copy).publish("mails", "mail " + i);
+            messages(instance).publish("mails", "mail " + i);
         }
         eventually(() -> assertThat(output).contains("The mail server is down."));
-        int beforeTheStop = output.toString().length();
-        copy.close();
-        assertThat(output.toString().substring(beforeTheStop)).doesNotContainPattern(WARNING);
+        int outputLengthBeforeStop = output.toString().length();
+        instance.close();
+        assertThat(output.toString().substring(outputLengthBeforeStop)).doesNotContainPattern(WARNING);
         assertThat(database.queryForList(
-                        "select id from coordination_outbox where application like ?", "%" + copies.application + "%"))
+                        "select id from coordination_outbox where application like ?", "%" + instances.application + "%"))
                 .hasSize(100);
     }
 
-    private static void expectEverywhere(
+    private static void assertReceivedByAll(
             ConfigurableApplicationContext publisher, String price, Collection<ConfigurableApplicationContext> all) {
         messages(publisher).publish("prices", price);
         all.forEach(each ->
-                eventually(() -> assertThat(each.getBean(Prices.class).heard).contains(price)));
+                eventually(() -> assertThat(each.getBean(Prices.class).received).contains(price)));
     }
 
-    private static void stopAtOnce(Collection<ConfigurableApplicationContext> all) {
+    private static void stopConcurrently(Collection<ConfigurableApplicationContext> all) {
         all.stream()
                 .map(each -> CompletableFuture.runAsync(
                         () -> {
@@ -163,14 +163,14 @@ class NormalStopsTests {
 
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration
-    static class Copy {}
+    static class Application {}
 
     static class Prices {
-        final List<String> heard = new CopyOnWriteArrayList<>();
+        final List<String> received = new CopyOnWriteArrayList<>();
 
         @CausalListener("prices")
-        void hear(String price) {
-            heard.add(price);
+        void onPrice(String price) {
+            received.add(price);
         }
     }
 

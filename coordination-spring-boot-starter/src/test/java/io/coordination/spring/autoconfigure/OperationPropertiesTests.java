@@ -28,8 +28,8 @@ class OperationPropertiesTests {
             new ApplicationContextRunner().withUserConfiguration(Properties.class);
 
     @Test
-    void withoutSettingsOperationsAreRunAsInCore() {
-        bound(operations -> {
+    void defaultsMatchCoreDefaults() {
+        withBoundProperties(operations -> {
             assertThat(operations.options()).isEqualTo(OperationOptions.defaults());
             assertThat(operations.concurrency()).isEqualTo(1);
             assertThat(operations.queueCapacity()).isEqualTo(1024);
@@ -42,7 +42,7 @@ class OperationPropertiesTests {
 
     @Test
     void everyOptionCanBeSet() {
-        bound(
+        withBoundProperties(
                 operations -> assertThat(operations.options())
                         .isEqualTo(OperationOptions.defaults()
                                 .withPriority(Priority.LOW)
@@ -69,8 +69,8 @@ class OperationPropertiesTests {
     }
 
     @Test
-    void everyWrongValueIsReportedAtOnce(CapturedOutput output) {
-        startUpFails(Map.ofEntries(
+    void allInvalidValuesAreReportedTogether(CapturedOutput output) {
+        assertStartupFails(Map.ofEntries(
                 Map.entry("concurrency", "0"),
                 Map.entry("queue-capacity", "-1"),
                 Map.entry("reserved-for-critical", "-2"),
@@ -111,15 +111,15 @@ class OperationPropertiesTests {
     }
 
     @Test
-    void placesForAllOperationsAreNeeded(CapturedOutput output) {
-        startUpFails(Map.of("queue-capacity", "10", "reserved-for-critical", "10"));
+    void criticalReservationMustNotFillTheQueue(CapturedOutput output) {
+        assertStartupFails(Map.of("queue-capacity", "10", "reserved-for-critical", "10"));
 
         assertThat(output)
                 .contains("coordination.operations.reserved-for-critical")
                 .contains("At least one of the queue's 10 slots must remain available to all operations.");
     }
 
-    private static void startUpFails(Map<String, Object> operations) {
+    private static void assertStartupFails(Map<String, Object> operations) {
         SpringApplication application = new SpringApplication(Properties.class);
         application.setWebApplicationType(WebApplicationType.NONE);
         Map<String, Object> settings = new HashMap<>();
@@ -128,7 +128,7 @@ class OperationPropertiesTests {
         assertThatThrownBy(application::run).isInstanceOf(Exception.class);
     }
 
-    private void bound(Consumer<OperationProperties> check, String... settings) {
+    private void withBoundProperties(Consumer<OperationProperties> check, String... settings) {
         context.withPropertyValues(settings)
                 .run(started -> check.accept(
                         started.getBean(CoordinationProperties.class).operations()));

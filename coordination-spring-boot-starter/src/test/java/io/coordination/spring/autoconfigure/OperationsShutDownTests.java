@@ -34,14 +34,14 @@ class OperationsShutDownTests {
     private static final Resource SEAT = Resource.of("seat", "12");
 
     @Test
-    void aRunningOperationEndsAndMayTakeALockMeanwhile() throws Exception {
+    void runningOperationCompletesAndCanAcquireLocks() throws Exception {
         ConfigurableApplicationContext context = start("--spring.main.web-application-type=none");
         AtomicOperationExecutor operations = context.getBean(AtomicOperationExecutor.class);
         DistributedLockManager locks = context.getBean(DistributedLockManager.class);
-        CountDownLatch allAreThere = new CountDownLatch(1);
+        CountDownLatch allSubmitted = new CountDownLatch(1);
 
         OperationHandle<String> running = operations.submit(Operation.of("print", body -> {
-            allAreThere.await();
+            allSubmitted.await();
             await().until(() -> operations.find("mail").isEmpty());
             locks.acquire(SEAT).close();
             return "printed";
@@ -51,7 +51,7 @@ class OperationsShutDownTests {
                 .withLock(SEAT, LockOptions.defaults()));
         OperationHandle<String> queued =
                 operations.submit(Operation.of("mail", body -> "mailed").withId("mail"));
-        allAreThere.countDown();
+        allSubmitted.countDown();
         context.close();
 
         assertThat(running.result()).isCompletedWithValue("printed");
@@ -61,35 +61,35 @@ class OperationsShutDownTests {
     }
 
     @Test
-    void queuedOperationsRunWhereTheyAreToRun() throws Exception {
+    void queuedOperationsRunIfConfigured() throws Exception {
         ConfigurableApplicationContext context =
                 start("--spring.main.web-application-type=none", "--coordination.operations.shutdown.run-queued=true");
         AtomicOperationExecutor operations = context.getBean(AtomicOperationExecutor.class);
-        CountDownLatch inside = new CountDownLatch(1);
+        CountDownLatch started = new CountDownLatch(1);
 
         operations.submit(Operation.of("print", body -> {
-            inside.countDown();
+            started.countDown();
             await().until(context::isClosed);
             return "printed";
         }));
         OperationHandle<String> queued = operations.submit(Operation.of("mail", body -> "mailed"));
-        assertThat(inside.await(30, TimeUnit.SECONDS)).isTrue();
+        assertThat(started.await(30, TimeUnit.SECONDS)).isTrue();
         context.close();
 
         assertThat(queued.result()).isCompletedWithValue("mailed");
     }
 
     @Test
-    void whatTakesTooLongIsCancelledAndUndoneWhileThereAreLocks() throws Exception {
+    void slowOperationIsRolledBackWhileLocksAreAvailable() throws Exception {
         ConfigurableApplicationContext context =
                 start("--spring.main.web-application-type=none", "--coordination.operations.shutdown.timeout=50ms");
         AtomicOperationExecutor operations = context.getBean(AtomicOperationExecutor.class);
         DistributedLockManager locks = context.getBean(DistributedLockManager.class);
-        CountDownLatch inside = new CountDownLatch(1);
+        CountDownLatch started = new CountDownLatch(1);
         AtomicReference<String> undone = new AtomicReference<>("not");
 
         OperationHandle<String> running = operations.submit(Operation.<String>of("print", body -> {
-                    inside.countDown();
+                    started.countDown();
                     new CountDownLatch(1).await();
                     return "printed";
                 })
@@ -98,7 +98,7 @@ class OperationsShutDownTests {
                     locks.acquire(SEAT).close();
                     undone.set("under a lock");
                 }));
-        assertThat(inside.await(30, TimeUnit.SECONDS)).isTrue();
+        assertThat(started.await(30, TimeUnit.SECONDS)).isTrue();
         context.close();
 
         OperationReport report = running.settled().join();
@@ -108,33 +108,33 @@ class OperationsShutDownTests {
     }
 
     @Test
-    void aBodyThatDoesNotLeaveKeepsTheApplicationOnlyForThePhase() throws Exception {
+    void stuckBodyDelaysShutdownOnlyUntilPhaseTimeout() throws Exception {
         ConfigurableApplicationContext context = start(
                 "--spring.main.web-application-type=none",
                 "--coordination.operations.shutdown.timeout=20ms",
                 "--coordination.operations.cancel-grace=0",
                 "--spring.lifecycle.timeout-per-shutdown-phase=100ms");
         AtomicOperationExecutor operations = context.getBean(AtomicOperationExecutor.class);
-        CountDownLatch inside = new CountDownLatch(1);
-        CountDownLatch go = new CountDownLatch(1);
+        CountDownLatch started = new CountDownLatch(1);
+        CountDownLatch proceed = new CountDownLatch(1);
 
         OperationHandle<String> running = operations.submit(Operation.of("deaf", body -> {
-            inside.countDown();
+            started.countDown();
             while (true) {
                 try {
-                    go.await();
+                    proceed.await();
                     return "done";
                 } catch (InterruptedException e) {
                     continue;
                 }
             }
         }));
-        assertThat(inside.await(30, TimeUnit.SECONDS)).isTrue();
+        assertThat(started.await(30, TimeUnit.SECONDS)).isTrue();
         context.close();
 
         assertThatThrownBy(running::await).isInstanceOf(OperationCancelledException.class);
         running.settled().get(30, TimeUnit.SECONDS);
-        go.countDown();
+        proceed.countDown();
     }
 
     private static ConfigurableApplicationContext start(String... settings) {

@@ -31,7 +31,7 @@ class OptionalBeansTests {
                     JdbcFencingAutoConfiguration.class));
 
     @Test
-    void withEverythingThereIsEverything() {
+    void allBeansAreCreatedWithAllDependencies() {
         context.withBean(MeterRegistry.class, SimpleMeterRegistry::new)
                 .withConfiguration(AutoConfigurations.of(DataSourceAutoConfiguration.class))
                 .run(started -> assertThat(started)
@@ -45,13 +45,13 @@ class OptionalBeansTests {
     }
 
     @Test
-    void withoutAMeterRegistryThereAreNoMeters() {
+    void noMetersWithoutMeterRegistry() {
         context.run(started ->
                 assertThat(started).doesNotHaveBean(LockMeters.class).doesNotHaveBean(OperationMeters.class));
     }
 
     @Test
-    void anEndpointThatNobodyCanReachKeepsNoHistory() {
+    void unexposedEndpointKeepsNoHistory() {
         context.withPropertyValues("management.endpoints.web.exposure.exclude=coordination")
                 .run(started -> assertThat(started)
                         .doesNotHaveBean(CoordinationEndpoint.class)
@@ -60,13 +60,13 @@ class OptionalBeansTests {
     }
 
     @Test
-    void healthCanBeSwitchedOff() {
+    void healthCanBeDisabled() {
         context.withPropertyValues("management.health.coordination.enabled=false")
                 .run(started -> assertThat(started).doesNotHaveBean(HealthIndicator.class));
     }
 
     @Test
-    void theSettingForThisIndicatorOverridesThatForAll() {
+    void indicatorSettingOverridesHealthDefault() {
         ApplicationContextRunner allOff = context.withPropertyValues("management.health.defaults.enabled=false");
         allOff.run(started -> assertThat(started).doesNotHaveBean(HealthIndicator.class));
         allOff.withPropertyValues("management.health.coordination.enabled=true")
@@ -74,10 +74,10 @@ class OptionalBeansTests {
     }
 
     @Test
-    void anIndicatorOfTheSameNameReplacesOurs() {
-        HealthIndicator own = () -> Health.unknown().build();
-        context.withBean("coordinationHealthIndicator", HealthIndicator.class, () -> own)
+    void customIndicatorReplacesTheDefault() {
+        HealthIndicator custom = () -> Health.unknown().build();
+        context.withBean("coordinationHealthIndicator", HealthIndicator.class, () -> custom)
                 .run(started ->
-                        assertThat(started).getBean(HealthIndicator.class).isSameAs(own));
+                        assertThat(started).getBean(HealthIndicator.class).isSameAs(custom));
     }
 }

@@ -67,7 +67,7 @@ class OptionalLibrariesTests {
     }
 
     @Test
-    void withoutMicrometerWebReactorAndTheLibrariesOfAdapters() throws Exception {
+    void withoutMicrometerWebReactorAndAdapterLibraries() throws Exception {
         assertThat(beansWithout(List.of(MICROMETER, WEB, REACTOR, ADAPTERS)))
                 .contains(
                         "coordinationEndpoint",
@@ -89,7 +89,7 @@ class OptionalLibrariesTests {
     }
 
     @Test
-    void withoutAnyOfThem() throws Exception {
+    void withoutAnyOptionalLibrary() throws Exception {
         assertThat(beansWithout(List.of(
                         ACTUATOR, MICROMETER, OBSERVATION, JDBC, WEB, REACTOR, JACKSON, CONTEXT, VALIDATION, ADAPTERS)))
                 .contains(
@@ -102,13 +102,13 @@ class OptionalLibrariesTests {
 
     /** Returns the bean names after the application has acquired a lock, run an operation and handled a message. */
     private static List<String> beansWithout(List<List<String>> libraries) throws Exception {
-        List<Path> classPath = new ArrayList<>(OwnClassPath.usual());
+        List<Path> classPath = new ArrayList<>(IsolatedClassPath.testClassPath());
         libraries.stream()
                 .flatMap(List::stream)
                 .forEach(jar -> assertThat(classPath.removeIf(
                                 entry -> entry.getFileName().toString().startsWith(jar)))
                         .as("a jar name starts with %s", jar)
                         .isTrue());
-        return OwnClassPath.call(classPath, SmallApplication.class, "beans");
+        return IsolatedClassPath.call(classPath, SmallApplication.class, "beans");
     }
 }

@@ -19,7 +19,7 @@ import org.springframework.context.annotation.Configuration;
 class PeerReadinessTests {
 
     @Test
-    void whenItsVoteCountsUnlessTheApplicationHasTakenItsReadinessBack() {
+    void readyOnceVoteCountsUnlessApplicationRefusesTraffic() {
         // With such a long grant, no vote counts until all three voters are running
         try (Instances instances =
                 new Instances(Application.class, WebApplicationType.NONE, "--coordination.peers.grant=5m")) {

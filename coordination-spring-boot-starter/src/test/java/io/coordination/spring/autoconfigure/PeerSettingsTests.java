@@ -34,8 +34,8 @@ class PeerSettingsTests {
     private static final String SECRET = "--coordination.peers.secret=a secret for tests only";
 
     @Test
-    void everyWrongValueIsReportedAtOnce(CapturedOutput output) {
-        fails(
+    void allInvalidValuesAreReportedTogether(CapturedOutput output) {
+        assertStartupFails(
                 "--coordination.node-id=box-z",
                 "--coordination.peers.members.box-a=http://a:8090",
                 "--coordination.peers.members.box-b=ws://b",
@@ -55,14 +55,14 @@ class PeerSettingsTests {
     }
 
     @Test
-    void peersWithoutMembersAreNoStore(CapturedOutput output) {
-        fails("--coordination.store=peers");
+    void peersStoreRequiresMembers(CapturedOutput output) {
+        assertStartupFails("--coordination.store=peers");
 
         assertThat(output).contains("coordination.peers.members", "List all voters, including this one");
     }
 
     @Test
-    void anInstanceThatIsToKnowOfNoOtherIsAloneWhateverIsListed() {
+    void disablingPeersIgnoresAllPeerSettings() {
         try (var alone = application()
                 .run(
                         member("box-a"),
@@ -80,7 +80,7 @@ class PeerSettingsTests {
     }
 
     @Test
-    void aVariableThatKubernetesSetsForAServiceIsNoPort() {
+    void kubernetesServiceVariableIsNotBoundAsPort() {
         int port = FreePort.find();
         SpringApplication application = application();
         application.addInitializers(app -> app.getEnvironment()
@@ -95,8 +95,8 @@ class PeerSettingsTests {
     }
 
     @Test
-    void aShortSecretIsRefusedWithoutBeingPrinted(CapturedOutput output) {
-        fails(member("box-a"), "--coordination.node-id=box-a", "--coordination.peers.secret=hunter2");
+    void shortSecretIsRejectedWithoutBeingPrinted(CapturedOutput output) {
+        assertStartupFails(member("box-a"), "--coordination.node-id=box-a", "--coordination.peers.secret=hunter2");
 
         assertThat(output)
                 .contains("coordination.peers.secret", "at least 16 characters")
@@ -104,22 +104,22 @@ class PeerSettingsTests {
     }
 
     @Test
-    void aWorkerIsNoMember(CapturedOutput output) {
-        fails(member("box-a"), "--coordination.node-id=box-a", SECRET, "--coordination.peers.role=worker");
+    void workerMustNotBeListedAsMember(CapturedOutput output) {
+        assertStartupFails(member("box-a"), "--coordination.node-id=box-a", SECRET, "--coordination.peers.role=worker");
 
         assertThat(output).contains("coordination.peers.role", "is a key of coordination.peers.members");
     }
 
     @Test
-    void encryptedAddressesNeedABundle(CapturedOutput output) {
-        fails("--coordination.peers.members.box-a=wss://a:8090", "--coordination.node-id=box-a", SECRET);
+    void encryptedAddressesRequireSslBundle(CapturedOutput output) {
+        assertStartupFails("--coordination.peers.members.box-a=wss://a:8090", "--coordination.node-id=box-a", SECRET);
 
         assertThat(output).contains("coordination.peers.members[box-a]", "coordination.peers.ssl.bundle");
     }
 
     @Test
-    void twoVotersDoNotChangeAtOnce(CapturedOutput output) {
-        fails(
+    void changingSeveralVotersAtOnceIsRejected(CapturedOutput output) {
+        assertStartupFails(
                 member("box-a"),
                 "--coordination.node-id=box-a",
                 SECRET,
@@ -129,15 +129,15 @@ class PeerSettingsTests {
     }
 
     @Test
-    void aFreshStartNeedsWorkersToBeKeptOut(CapturedOutput output) {
-        fails(member("box-a"), "--coordination.node-id=box-a", SECRET, "--coordination.peers.fresh=true");
+    void freshStartRequiresWorkersToBeDisabled(CapturedOutput output) {
+        assertStartupFails(member("box-a"), "--coordination.node-id=box-a", SECRET, "--coordination.peers.fresh=true");
 
         assertThat(output).contains("coordination.peers.fresh", "coordination.peers.workers=false");
     }
 
     @Test
-    void aNodeIdWithADotIsInBrackets(CapturedOutput output) {
-        fails("--coordination.peers.members.box.a=ws://localhost:8090", "--coordination.node-id=box.a", SECRET);
+    void nodeIdWithDotRequiresBrackets(CapturedOutput output) {
+        assertStartupFails("--coordination.peers.members.box.a=ws://localhost:8090", "--coordination.node-id=box.a", SECRET);
         assertThat(output).contains("coordination.peers.members.\"[box.a]\".");
 
         application()
@@ -149,7 +149,7 @@ class PeerSettingsTests {
     }
 
     @Test
-    void membersOfSeveralPlacesAreNotJoined(CapturedOutput output) {
+    void membersFromSeveralSourcesAreRejected(CapturedOutput output) {
         SpringApplication application = application();
         application.setDefaultProperties(Map.of("coordination.peers.members.dev-a", "ws://localhost:8090"));
 
@@ -160,7 +160,7 @@ class PeerSettingsTests {
     }
 
     @Test
-    void theAddressOfAMemberMayComeFromAnotherPlace() {
+    void memberAddressCanBeOverriddenByAnotherSource() {
         SpringApplication application = application();
         application.setDefaultProperties(Map.of(
                 "coordination.peers.members.box-a",
@@ -175,9 +175,9 @@ class PeerSettingsTests {
     }
 
     @Test
-    void aPortInUseIsNamed(CapturedOutput output) throws Exception {
+    void portInUseIsReported(CapturedOutput output) throws Exception {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            fails(
+            assertStartupFails(
                     "--coordination.peers.members.box-a=ws://localhost:" + taken.getLocalPort(),
                     "--coordination.peers.address=localhost",
                     "--coordination.node-id=box-a",
@@ -190,9 +190,9 @@ class PeerSettingsTests {
     }
 
     @Test
-    void aDataDirectoryOfAnotherNodeIsRefused(CapturedOutput output, @TempDir Path directory) throws Exception {
+    void dataDirectoryOfAnotherInstanceIsRejected(CapturedOutput output, @TempDir Path directory) throws Exception {
         Path file = Files.createFile(directory.resolve("not-a-directory"));
-        fails(member("box-a"), "--coordination.node-id=box-a", SECRET, "--coordination.peers.data-directory=" + file);
+        assertStartupFails(member("box-a"), "--coordination.node-id=box-a", SECRET, "--coordination.peers.data-directory=" + file);
 
         assertThat(output).contains("APPLICATION FAILED TO START").contains(file.toString());
 
@@ -200,13 +200,13 @@ class PeerSettingsTests {
         application()
                 .run(member("box-b"), "--coordination.node-id=box-b", SECRET, data)
                 .close();
-        fails(member("box-a"), "--coordination.node-id=box-a", SECRET, data);
+        assertStartupFails(member("box-a"), "--coordination.node-id=box-a", SECRET, data);
 
         assertThat(output).contains("belongs to box-b, but this instance is box-a");
     }
 
     @Test
-    void plainLinksToOtherMachinesAreWarnedAbout(CapturedOutput output) {
+    void unencryptedRemoteLinksLogWarning(CapturedOutput output) {
         SpringApplication application = application();
         application
                 .run(
@@ -229,7 +229,7 @@ class PeerSettingsTests {
         return "--coordination.peers.members." + node + "=ws://localhost:" + FreePort.find();
     }
 
-    private static void fails(String... arguments) {
+    private static void assertStartupFails(String... arguments) {
         List<String> all = new ArrayList<>(Arrays.asList(arguments));
         assertThatThrownBy(() -> application().run(all.toArray(String[]::new))).isInstanceOf(Exception.class);
     }

@@ -51,7 +51,7 @@ class PeersInActuatorTests {
     }
 
     @Test
-    void theEndpointShowsTheOtherInstances() throws Exception {
+    void endpointShowsOtherInstances() throws Exception {
         PeerReport peers = awaitUp("box-a", 2);
 
         assertThat(peers.voters()).containsExactlyElementsOf(Instances.VOTERS);
@@ -68,7 +68,7 @@ class PeersInActuatorTests {
     }
 
     @Test
-    void healthIsDownWithoutAMajority() throws Exception {
+    void healthIsDownWithoutMajority() throws Exception {
         Health withAll = Awaitility.await()
                 .atMost(Duration.ofSeconds(30))
                 .until(
@@ -93,7 +93,7 @@ class PeersInActuatorTests {
     }
 
     @Test
-    void thereAreMeters() throws Exception {
+    void peerMetersArePublished() throws Exception {
         MeterRegistry meters = instances.instance("box-a").getBean(MeterRegistry.class);
         try (Lease lease = instances.locks("box-a").acquire(Resource.named("metered"))) {
             lease.ensureHeld();
@@ -128,8 +128,8 @@ class PeersInActuatorTests {
     }
 
     @Test
-    void comingAndGoingAreApplicationEvents() {
-        Queue<String> news = instances.instance("box-a").getBean(News.class).heard;
+    void memberChangesArePublishedAsEvents() {
+        Queue<String> news = instances.instance("box-a").getBean(MemberChanges.class).received;
         news.clear();
 
         instances.stop("box-b");
@@ -188,19 +188,19 @@ class PeersInActuatorTests {
         }
 
         @Bean
-        News news() {
-            return new News();
+        MemberChanges news() {
+            return new MemberChanges();
         }
     }
 
-    static class News {
+    static class MemberChanges {
 
-        final Queue<String> heard = new ConcurrentLinkedQueue<>();
+        final Queue<String> received = new ConcurrentLinkedQueue<>();
 
         @EventListener
         void changed(MemberChange change) {
             MemberState state = change.now().state();
-            heard.add(change.now().node() + " " + state);
+            received.add(change.now().node() + " " + state);
         }
     }
 }

@@ -46,7 +46,7 @@ class PeersOverTlsTests {
     private final Map<String, ConfigurableApplicationContext> running = new TreeMap<>();
 
     @BeforeAll
-    static void makeCertificates(@TempDir Path folder) throws Exception {
+    static void createCertificates(@TempDir Path folder) throws Exception {
         certificates = new Certificates(folder);
         KeyStore a = certificates.key("box-a");
         KeyStore b = certificates.key("box-b");
@@ -78,7 +78,7 @@ class PeersOverTlsTests {
     }
 
     @Test
-    void aCertificateThatNobodyTrustsIsOfNoUse() {
+    void untrustedCertificateIsRejected() {
         start("box-b", "stranger");
         start("box-a", "box-a");
         PeerChannel dialer = running.get("box-a").getBean(PeerChannel.class);
@@ -92,7 +92,7 @@ class PeersOverTlsTests {
     }
 
     @Test
-    void aRenewedBundleIsUsed() {
+    void renewedBundleIsUsed() {
         start("box-b", "stranger");
         start("box-a", "box-a");
         SslBundle trusted = running.get("box-a").getBean(SslBundles.class).getBundle("links");

@@ -42,7 +42,7 @@ class PeersTests {
     }
 
     @Test
-    void aLockHoldsAcrossAllInstances() throws Exception {
+    void lockIsExclusiveAcrossAllInstances() throws Exception {
         List<Long> tokens = new ArrayList<>();
         for (int round = 0; round < 3; round++) {
             for (String holder : Instances.VOTERS) {
@@ -62,8 +62,8 @@ class PeersTests {
 
     @Test
     void annotatedMethodsOfAllInstancesExcludeEachOther() throws Exception {
-        AtomicInteger inside = new AtomicInteger();
-        AtomicInteger most = new AtomicInteger();
+        AtomicInteger concurrent = new AtomicInteger();
+        AtomicInteger maxConcurrent = new AtomicInteger();
         List<Thread> buyers = new ArrayList<>();
         AtomicInteger sold = new AtomicInteger();
         for (ConfigurableApplicationContext instance : instances.all()) {
@@ -71,9 +71,9 @@ class PeersTests {
                 Thread buyer = new Thread(() -> {
                     for (int ticket = 0; ticket < 25; ticket++) {
                         instance.getBean(BoxOffice.class).sell(() -> {
-                            most.accumulateAndGet(inside.incrementAndGet(), Math::max);
+                            maxConcurrent.accumulateAndGet(concurrent.incrementAndGet(), Math::max);
                             Thread.yield();
-                            inside.decrementAndGet();
+                            concurrent.decrementAndGet();
                             sold.incrementAndGet();
                         });
                     }
@@ -87,11 +87,11 @@ class PeersTests {
         }
 
         assertThat(sold).hasValue(3 * 4 * 25);
-        assertThat(most).hasValue(1);
+        assertThat(maxConcurrent).hasValue(1);
     }
 
     @Test
-    void oneInstanceLessIsNoHindranceAndTwoLessAre() throws Exception {
+    void locksSurviveLossOfOneVoterButNotTwo() throws Exception {
         instances.stop("box-c");
         try (Lease lease = instances.locks("box-a").acquire(SEAT)) {
             assertThat(lease.state() == LeaseState.HELD).isTrue();
@@ -106,7 +106,7 @@ class PeersTests {
     }
 
     @Test
-    void anInstanceThatRestartsIsReadyAfterItHasReadFromTheOthers() throws Exception {
+    void restartedVoterRecoversStateFromOthers() throws Exception {
         try (Lease lease = instances.locks("box-a").acquire(SEAT)) {
             instances.stop("box-b");
             instances.start("box-b");
@@ -118,7 +118,7 @@ class PeersTests {
     }
 
     @Test
-    void aWorkerTakesLocksWithoutAVote() throws Exception {
+    void workerAcquiresLocksWithoutVoting() throws Exception {
         // If workers may request locks, voters wait for a whole grant at startup
         try (Instances withWorkers = new Instances(
                 Instance.class,

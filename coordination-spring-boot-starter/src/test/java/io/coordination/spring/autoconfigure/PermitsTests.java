@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.annotation.AtomicOperation;
 import io.coordination.annotation.WithLock;
-import io.coordination.jdbc.CopiesOnAStore;
+import io.coordination.jdbc.StoreBackedInstances;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.Lease;
 import io.coordination.lock.LockOptions;
@@ -52,7 +52,7 @@ class PermitsTests {
     private static final String PAGE = "--management.endpoints.web.exposure.include=coordination,coordinationpage";
 
     @RegisterExtension
-    final CopiesOnAStore copies = new CopiesOnAStore();
+    final StoreBackedInstances cluster = new StoreBackedInstances();
 
     private final CompletableFuture<String> end = new CompletableFuture<>();
 
@@ -63,9 +63,9 @@ class PermitsTests {
 
     @ParameterizedTest
     @ValueSource(strings = {"REDIS", "POSTGRESQL", "MARIADB"})
-    void twoCopiesLetThreeCallersInAndShowThem(String store) {
-        ApplicationContext left = copies.start(store, List.of(Shop.class), PAGE);
-        ApplicationContext right = copies.start(store, List.of(Shop.class), PAGE);
+    void twoInstancesShareAndReportThreePermits(String store) {
+        ApplicationContext left = cluster.start(store, List.of(Shop.class), PAGE);
+        ApplicationContext right = cluster.start(store, List.of(Shop.class), PAGE);
         CompletableFuture<String> first = new CompletableFuture<>();
         export(left, first);
         export(left, end);
@@ -73,7 +73,7 @@ class PermitsTests {
         CompletableFuture<String> fourth =
                 right.getBean(Exports.class).exportReactively("acme").toFuture();
 
-        CopiesOnAStore.eventually(() -> {
+        StoreBackedInstances.eventually(() -> {
             assertThat(right.getBean(CoordinationEndpoint.class)
                             .report("exports", null)
                             .permits())
@@ -91,12 +91,12 @@ class PermitsTests {
 
     @ParameterizedTest
     @ValueSource(strings = {"REDIS", "POSTGRESQL", "MARIADB"})
-    void aCrowdOnTwoCopiesUsesAllPermitsAndNoMore(String store) throws Exception {
-        assertLimitHolds(List.of(copies.start(store, List.of(Shop.class)), copies.start(store, List.of(Shop.class))));
+    void permitLimitHoldsUnderLoadOnTwoInstances(String store) throws Exception {
+        assertLimitHolds(List.of(cluster.start(store, List.of(Shop.class)), cluster.start(store, List.of(Shop.class))));
     }
 
     @Test
-    void aCrowdOnThreeVotersUsesAllPermitsAndNoMore() throws Exception {
+    void permitLimitHoldsUnderLoadOnThreeVoters() throws Exception {
         try (Instances voters = new Instances(Shop.class, WebApplicationType.NONE)) {
             voters.startAll();
             assertLimitHolds(Stream.of("box-a", "box-b", "box-c")
@@ -107,23 +107,23 @@ class PermitsTests {
 
     /** Each caller releases its permit only together with two others, so all permits must be in use repeatedly. */
     private static void assertLimitHolds(List<ApplicationContext> instances) throws Exception {
-        CyclicBarrier threeInside = new CyclicBarrier(3);
+        CyclicBarrier threeHolders = new CyclicBarrier(3);
         Set<Resource> held = ConcurrentHashMap.newKeySet();
         LockOptions options = LockOptions.defaults().withPermits(3).withWaitAtMost(Duration.ofMinutes(1));
         List<Callable<Integer>> calls = IntStream.range(0, 90)
                 .mapToObj(i -> instances.get(i % instances.size()).getBean(DistributedLockManager.class))
                 .<Callable<Integer>>map(locks -> () -> locks.call(Resource.named("crowd"), options, permit -> {
                     assertThat(held.add(permit.resource())).isTrue();
-                    int inside = held.size();
-                    threeInside.await(1, TimeUnit.MINUTES);
+                    int holders = held.size();
+                    threeHolders.await(1, TimeUnit.MINUTES);
                     held.remove(permit.resource());
-                    return inside;
+                    return holders;
                 }))
                 .toList();
         ExecutorService threads = Executors.newFixedThreadPool(12);
         try {
-            for (Future<Integer> inside : threads.invokeAll(calls)) {
-                assertThat(inside.get()).isLessThanOrEqualTo(3);
+            for (Future<Integer> holders : threads.invokeAll(calls)) {
+                assertThat(holders.get()).isLessThanOrEqualTo(3);
             }
         } finally {
             threads.shutdownNow();
@@ -132,16 +132,16 @@ class PermitsTests {
 
     @Test
     @ExtendWith(OutputCaptureExtension.class)
-    void copiesThatDisagreeAreReportedUntilOneHasLeft(CapturedOutput output) {
-        ApplicationContext left = copies.start("H2", List.of(Shop.class), PAGE, "--coordination.node-id=left");
-        ConfigurableApplicationContext right = copies.start(
+    void permitMismatchIsReportedUntilOneInstanceLeaves(CapturedOutput output) {
+        ApplicationContext left = cluster.start("H2", List.of(Shop.class), PAGE, "--coordination.node-id=left");
+        ConfigurableApplicationContext right = cluster.start(
                 "H2",
                 List.of(Shop.class),
                 PAGE,
                 "--coordination.node-id=right",
                 "--coordination.locks.names.exports.permits=5");
 
-        CopiesOnAStore.eventually(() -> {
+        StoreBackedInstances.eventually(() -> {
             assertThat(output)
                     .contains("permits of the lock \"exports\": this instance has 3, and right has 5")
                     .contains("this instance has 5, and left has 3");
@@ -149,55 +149,55 @@ class PermitsTests {
                     .contains("exports has 3 permits on left, but 5 on right");
         });
         right.close();
-        CopiesOnAStore.eventually(() ->
+        StoreBackedInstances.eventually(() ->
                 assertThat(left.getBean(PermitLimits.class).disagreements()).isEmpty());
     }
 
     @Test
-    void numbersFromCodeAreComparedUnlessTheyVary() throws InterruptedException {
-        ApplicationContext left = copies.start("H2", List.of(Shop.class), "--coordination.node-id=left");
-        ApplicationContext right = copies.start("H2", List.of(Shop.class), "--coordination.node-id=right");
+    void permitCountsFromCodeAreComparedUnlessTheyVary() throws InterruptedException {
+        ApplicationContext left = cluster.start("H2", List.of(Shop.class), "--coordination.node-id=left");
+        ApplicationContext right = cluster.start("H2", List.of(Shop.class), "--coordination.node-id=right");
         PermitLimits limits = left.getBean(PermitLimits.class);
 
         importWith(left, 2);
         importWith(right, 4);
-        CopiesOnAStore.eventually(() -> assertThat(limits.disagreements())
+        StoreBackedInstances.eventually(() -> assertThat(limits.disagreements())
                 .containsExactly(new PermitLimits.Disagreement("imports", 2, "right", 4)));
 
         importWith(right, 6);
-        CopiesOnAStore.eventually(() -> assertThat(limits.disagreements()).isEmpty());
+        StoreBackedInstances.eventually(() -> assertThat(limits.disagreements()).isEmpty());
     }
 
     @Test
-    void operationsShareThePermitsOfTheirLockAndReenterThem() {
-        Exports exports = copies.start("H2", List.of(Shop.class), "--coordination.operations.concurrency=4")
+    void operationsShareAndReenterPermits() {
+        Exports exports = cluster.start("H2", List.of(Shop.class), "--coordination.operations.concurrency=4")
                 .getBean(Exports.class);
-        CyclicBarrier allInside = new CyclicBarrier(3);
+        CyclicBarrier allHolding = new CyclicBarrier(3);
 
         List<CompletableFuture<Resource>> calls = Stream.generate(() -> CompletableFuture.supplyAsync(
-                        () -> exports.exportAtomically("acme", allInside), task -> new Thread(task).start()))
+                        () -> exports.exportAtomically("acme", allHolding), task -> new Thread(task).start()))
                 .limit(3)
                 .toList();
 
         assertThat(calls).map(CompletableFuture::join).doesNotHaveDuplicates();
     }
 
-    private static void export(ApplicationContext copy, CompletableFuture<String> work) {
-        assertThat(copy.getBean(Exports.class).export("acme", work)).isNotDone();
+    private static void export(ApplicationContext instance, CompletableFuture<String> work) {
+        assertThat(instance.getBean(Exports.class).export("acme", work)).isNotDone();
     }
 
-    private static void importWith(ApplicationContext copy, int permits) throws InterruptedException {
-        copy.getBean(DistributedLockManager.class)
+    private static void importWith(ApplicationContext instance, int permits) throws InterruptedException {
+        instance.getBean(DistributedLockManager.class)
                 .run(Resource.named("imports"), LockOptions.defaults().withPermits(permits), lease -> {});
     }
 
-    private static JsonNode page(ApplicationContext copy) {
+    private static JsonNode page(ApplicationContext instance) {
         return JsonMapper.shared()
-                .valueToTree(copy.getBean(CoordinationPageEndpoint.class).overview(null));
+                .valueToTree(instance.getBean(CoordinationPageEndpoint.class).overview(null));
     }
 
-    private static double gauge(ApplicationContext copy, String meter) {
-        return copy.getBean(MeterRegistry.class)
+    private static double gauge(ApplicationContext instance, String meter) {
+        return instance.getBean(MeterRegistry.class)
                 .get("coordination.lock." + meter)
                 .tag("name", "exports")
                 .gauge()
@@ -224,10 +224,10 @@ class PermitsTests {
 
         @AtomicOperation(name = "export", timeout = "60s")
         @WithLock(name = "exports", key = "#p0", permits = 3)
-        public Resource exportAtomically(String tenant, CyclicBarrier allInside) {
+        public Resource exportAtomically(String tenant, CyclicBarrier allHolding) {
             Resource lock = Resource.of("exports", tenant);
             try {
-                allInside.await();
+                allHolding.await();
                 return locks.call(lock, LockOptions.defaults().withPermits(3), Lease::resource);
             } catch (InterruptedException | BrokenBarrierException failed) {
                 throw new IllegalStateException(failed);

@@ -11,17 +11,17 @@ class PropertiesPageTests {
 
     private static final Path PAGE = Path.of("../docs/properties.md");
 
-    private static final String HOW_TO_WRITE_IT =
+    private static final String REGENERATION_HINT =
             "docs/properties.md does not match the Javadoc of the properties." + " To regenerate it: mvn -pl coordination-spring-boot-starter -am test" + " -Dtest=PropertiesPageTests -Dsurefire.failIfNoSpecifiedTests=false" + " -Dproperties.page=write";
 
     @Test
-    void thePageSaysWhatTheMetadataSay() throws IOException {
+    void pageMatchesConfigurationMetadata() throws IOException {
         String text = new PropertiesPage(new ConfigurationMetadata()).text();
         if ("write".equals(System.getProperty("properties.page"))) {
             Files.writeString(PAGE, text);
         }
 
-        assertThat(PAGE).as(HOW_TO_WRITE_IT).exists();
-        assertThat(Files.readString(PAGE)).as(HOW_TO_WRITE_IT).isEqualTo(text);
+        assertThat(PAGE).as(REGENERATION_HINT).exists();
+        assertThat(Files.readString(PAGE)).as(REGENERATION_HINT).isEqualTo(text);
     }
 }

@@ -40,13 +40,13 @@ class R2dbcUrlTests {
             driver=mariadb schema=books                      | no translation: schema.
             driver=oracle                                    | "oracle" is unknown
             """)
-    void otherOptionsAreRefused(String options, String reason) {
+    void unsupportedOptionsAreRejected(String options, String reason) {
         assertThatThrownBy(() -> R2dbcUrl.translate(parse(options)))
                 .hasMessageContainingAll(reason, "Set spring.datasource.url");
     }
 
     @Test
-    void aSupplierOfPasswordsIsRefused() {
+    void passwordSupplierIsRejected() {
         Map<String, Object> options = parse("driver=postgresql");
         options.put("password", (Supplier<String>) () -> "secret");
 

@@ -20,11 +20,11 @@ import org.springframework.context.ConfigurableApplicationContext;
 @EnableAutoConfiguration
 public class SmallApplication {
 
-    private volatile String heard = "";
+    private volatile String received = "";
 
     @CausalListener("words")
     void on(String word) {
-        heard = word;
+        received = word;
     }
 
     /** Starts the application, exercises it, stops it, and returns the names of the starter's beans. */
@@ -49,7 +49,7 @@ public class SmallApplication {
                     .publish("words", "hello", PublishOptions.defaults().withGuarantee(Guarantee.HANDLED))
                     .toCompletableFuture()
                     .join();
-            if (!context.getBean(SmallApplication.class).heard.equals("hello")) {
+            if (!context.getBean(SmallApplication.class).received.equals("hello")) {
                 throw new IllegalStateException("The message was not handled.");
             }
             return List.of(context.getBeanDefinitionNames()).stream()

@@ -21,7 +21,7 @@ class StartTogetherTests {
     private static final int INSTANCES = 12;
 
     @Test
-    void eachFindsTheTableThatOneOfThemHasCreated() throws Exception {
+    void concurrentTableCreationSucceedsOnAllInstances() throws Exception {
         ExecutorService threads = Executors.newFixedThreadPool(INSTANCES);
         try (EmbeddedPostgres postgres = EmbeddedPostgres.start()) {
             DataSource database = postgres.getPostgresDatabase();

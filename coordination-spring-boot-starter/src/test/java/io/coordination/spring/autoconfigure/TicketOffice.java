@@ -49,8 +49,8 @@ public class TicketOffice {
             desk.reserve(order);
             try {
                 desk.charge(order);
-            } catch (IllegalStateException failed) {
-                desk.done().add(failed.getMessage());
+            } catch (IllegalStateException failure) {
+                desk.events().add(failure.getMessage());
             }
             context.getBean(CrossInstanceSynchronizer.class)
                     .publish("sold", order, PublishOptions.defaults().withGuarantee(Guarantee.HANDLED))
@@ -58,13 +58,13 @@ public class TicketOffice {
                     .join();
             Awaitility.await().until(() -> desk.expire().isPresent());
             var report = context.getBean(CoordinationEndpoint.class).report("seat", null);
-            desk.done().add(report.history().size() + " lease in " + report.store());
-            desk.done()
+            desk.events().add(report.history().size() + " lease in " + report.store());
+            desk.events()
                     .add(context.getBean(HealthEndpoint.class)
                             .healthForPath("coordination")
                             .getStatus()
                             .getCode());
-            return List.copyOf(desk.done());
+            return List.copyOf(desk.events());
         }
     }
 
@@ -81,22 +81,22 @@ public class TicketOffice {
 
         private final DistributedLockManager locks;
         private final JdbcFencingGuard guard;
-        private final List<String> done = new CopyOnWriteArrayList<>();
+        private final List<String> events = new CopyOnWriteArrayList<>();
 
         Desk(DistributedLockManager locks, JdbcFencingGuard guard) {
             this.locks = locks;
             this.guard = guard;
         }
 
-        List<String> done() {
-            return done;
+        List<String> events() {
+            return events;
         }
 
         @WithLock(name = "seat", key = "#order.seat.row + #order.seat.number")
         @Transactional
         public void reserve(Order order) {
             guard.check(locks.current().orElseThrow());
-            done.add("reserved " + locks.current().orElseThrow().resource().key());
+            events.add("reserved " + locks.current().orElseThrow().resource().key());
         }
 
         @AtomicOperation(name = "charge", id = "#order.seat.number", rollback = "refund")
@@ -105,12 +105,12 @@ public class TicketOffice {
         }
 
         void refund(Order order) {
-            done.add("refunded " + order.seat().number());
+            events.add("refunded " + order.seat().number());
         }
 
         @CausalListener("sold")
         void sold(Order order) {
-            done.add("sold " + order.seat().number());
+            events.add("sold " + order.seat().number());
         }
 
         @LeaderOnly("expiry")

@@ -1,6 +1,6 @@
 package io.coordination.spring.autoconfigure;
 
-import static io.coordination.spring.autoconfigure.Typed.refusal;
+import static io.coordination.spring.autoconfigure.ConfiguredApplications.startupFailure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -35,9 +35,9 @@ class TopicVariablesTests {
             new DriverManagerDataSource("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
 
     @Test
-    void variablesReachAListener() {
+    void environmentVariablesConfigureListener() {
         application("topic: order.paid", TOPICS + "ORDER_PAID_ATTEMPTS=2", TOPICS + "ORDERPAID_FIRST_BACKOFF=1ms")
-                .withBean(Failing.class)
+                .withBean(FailingListener.class)
                 .run(started -> {
                     started.getBean(CrossInstanceSynchronizer.class).publish("order.paid", "7");
 
@@ -49,7 +49,7 @@ class TopicVariablesTests {
     }
 
     @Test
-    void aVariableLetsATopicThatOnlyCodeNamesWaitForTheCommit() {
+    void variableDefersTopicNamedOnlyInCodeUntilCommit() {
         application("", TOPICS + "ORDER_PAID_PUBLISH=after-commit").run(started -> {
             CompletableFuture<MessageId> sent = new TransactionTemplate(
                             started.getBean(PlatformTransactionManager.class))
@@ -64,29 +64,29 @@ class TopicVariablesTests {
     }
 
     @Test
-    void aVariableMakesATopicDurableWhoseNameAListenerOrAFileConfirms() {
+    void variableMakesTopicWithKnownNameDurable() {
         String variable = TOPICS + "ORDER_PAID_PUBLISH=durable";
 
         application("topic: order-paid", variable, TOPICS + "ORDER_PAID_TIMEOUT=1 min")
-                .withBean(Failing.class)
+                .withBean(FailingListener.class)
                 .run(started -> assertThat(isStored(started, "order-paid")).isTrue());
         application("coordination.messages.topics.orderPaid:", variable)
                 .run(started -> assertThat(isStored(started, "orderPaid")).isTrue());
     }
 
     @Test
-    void aDurableTopicWhoseNameIsNotClearIsRefused() {
+    void durableTopicWithAmbiguousNameIsRejected() {
         String advice = "A durable topic must be configured with its exact name";
 
-        assertThat(refusal(application("", TOPICS + "ORDER_PAID_PUBLISH=durable")))
+        assertThat(startupFailure(application("", TOPICS + "ORDER_PAID_PUBLISH=durable")))
                 .contains(TOPICS + "ORDER_PAID_PUBLISH", advice);
-        assertThat(refusal(application("topic: order.paid", TOPICS + "ORDERPAID_PUBLISH=durable")
-                        .withBean(Failing.class)))
+        assertThat(startupFailure(application("topic: order.paid", TOPICS + "ORDERPAID_PUBLISH=durable")
+                        .withBean(FailingListener.class)))
                 .contains(TOPICS + "ORDERPAID_PUBLISH", advice);
     }
 
     @Test
-    void aDurableTopicOfOneWordIsInLowerCaseAndOtherSpellingsAreWarnedOf(CapturedOutput output) {
+    void singleWordDurableTopicIsLowerCase(CapturedOutput output) {
         application("", TOPICS + "SALES_PUBLISH=durable").run(started -> {
             assertThat(isStored(started, "sales")).isTrue();
             assertThat(isStored(started, "Sales")).isFalse();
@@ -97,10 +97,10 @@ class TopicVariablesTests {
     }
 
     @Test
-    void aVariableThatFitsTheTopicsOfTwoListenersIsRefused() {
-        assertThat(refusal(application("topic: order.paid", TOPICS + "ORDER_PAID_ATTEMPTS=2")
-                        .withBean(Failing.class)
-                        .withBean(Other.class)))
+    void variableMatchingTwoTopicsIsRejected() {
+        assertThat(startupFailure(application("topic: order.paid", TOPICS + "ORDER_PAID_ATTEMPTS=2")
+                        .withBean(FailingListener.class)
+                        .withBean(OtherListener.class)))
                 .contains("ORDER_PAID_ATTEMPTS matches several names: [order.paid, orderPaid]");
     }
 
@@ -123,7 +123,7 @@ class TopicVariablesTests {
     }
 
     private ApplicationContextRunner application(String yaml, String... variables) {
-        return Typed.application(yaml, variables)
+        return ConfiguredApplications.application(yaml, variables)
                 .withPropertyValues("coordination.jdbc.initialize-schema=always")
                 .withBean(DataSource.class, () -> database)
                 .withBean(PlatformTransactionManager.class, () -> new DataSourceTransactionManager(database))
@@ -135,7 +135,7 @@ class TopicVariablesTests {
                         DurableTopicsAutoConfiguration.class));
     }
 
-    static class Failing {
+    static class FailingListener {
 
         @CausalListener("${topic}")
         public void on(String order) {
@@ -143,7 +143,7 @@ class TopicVariablesTests {
         }
     }
 
-    static class Other {
+    static class OtherListener {
 
         @CausalListener("orderPaid")
         public void on(String order) {}

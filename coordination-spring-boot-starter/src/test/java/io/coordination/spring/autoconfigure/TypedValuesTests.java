@@ -1,8 +1,8 @@
 package io.coordination.spring.autoconfigure;
 
-import static io.coordination.spring.autoconfigure.Typed.application;
-import static io.coordination.spring.autoconfigure.Typed.bound;
-import static io.coordination.spring.autoconfigure.Typed.refusal;
+import static io.coordination.spring.autoconfigure.ConfiguredApplications.application;
+import static io.coordination.spring.autoconfigure.ConfiguredApplications.bound;
+import static io.coordination.spring.autoconfigure.ConfiguredApplications.startupFailure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.annotation.WithLock;
@@ -43,14 +43,14 @@ class TypedValuesTests {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "''", "~", "${NOT_SET:}"})
-    void everyEmptyPropertyOfAFileHasItsDefault(String empty) {
+    void emptyPropertiesInFileUseDefaults(String empty) {
         String file = properties().stream().map(name -> name + ": " + empty).collect(Collectors.joining("\n"));
 
         assertThat(bound(application(file))).isEqualTo(bound(application("")));
     }
 
     @Test
-    void everyEmptyVariableSetsItsPropertyBackToTheDefault() {
+    void emptyVariablesResetPropertiesToDefaults() {
         String[] variables = properties().stream()
                 .map(name -> name.replaceAll("[.-]", "_").toUpperCase(Locale.ROOT) + "=")
                 .toArray(String[]::new);
@@ -62,14 +62,14 @@ class TypedValuesTests {
     /** Returns all properties except the one for which an empty string is a valid value. */
     private static List<String> properties() {
         return new ConfigurationMetadata()
-                .propertiesWithThoseUnderNames().keySet().stream()
+                .propertiesWithMapsExpanded().keySet().stream()
                         .filter(name -> name.startsWith("coordination.") && !name.contains("<name>"))
                         .filter(name -> !name.endsWith("jdbc.application"))
                         .toList();
     }
 
     @Test
-    void emptySectionsHideNothing() {
+    void emptySectionsDoNotOverrideOtherValues() {
         String sections = "coordination: {peers: , jdbc: {}, operations.durable: , election.groups: , locks: }";
 
         assertThat(bound(application("coordination:"))).isEqualTo(bound(application("")));
@@ -81,7 +81,7 @@ class TypedValuesTests {
     }
 
     @Test
-    void anEmptyGroupHasTheDefaultsAndThePropertiesOfOtherPlaces() {
+    void emptyGroupUsesDefaultsAndOtherPropertySources() {
         var groups = bound(application(
                         "coordination.election.groups: {bare: , unset: {lease: '${NOT_SET:}'}, filled: }",
                         "COORDINATION_ELECTION_GROUPS_FILLED_PRIORITY=7"))
@@ -94,14 +94,14 @@ class TypedValuesTests {
     }
 
     @Test
-    void anEmptyStoreIsWarnedOfAsAMissingOne(CapturedOutput output) {
+    void emptyStoreLogsSameWarningAsMissingStore(CapturedOutput output) {
         application("coordination.store:").run(started -> assertThat(started).hasNotFailed());
 
         assertThat(output).contains("Coordination is limited to this JVM");
     }
 
     @Test
-    void withAnEmptyStoreListedMembersVote() {
+    void emptyStoreWithMemberListUsesPeers() {
         application(
                         "coordination: {node-id: a, peers: {members.a: 'ws://127.0.0.1:1', port: 0, address: 127.0.0.1}}",
                         "COORDINATION_STORE=",
@@ -113,8 +113,8 @@ class TypedValuesTests {
     }
 
     @Test
-    void emptyValuesThatWouldDoHarmAreRefused() {
-        assertThat(refusal(application(
+    void harmfulEmptyValuesAreRejected() {
+        assertThat(startupFailure(application(
                         "coordination: {store: jdbc, stoer: , node-id: a, peers.members: {a: 'ws://a:1', b: }}",
                         "COORDINATION_STORE=")))
                 .contains("coordination.store: The value is empty and overrides \"jdbc\"")
@@ -123,7 +123,7 @@ class TypedValuesTests {
     }
 
     @Test
-    void anEmptyNameOfTheApplicationIsAName() {
+    void emptyApplicationNameIsKept() {
         assertThat(bound(application("coordination.jdbc.application:")).jdbc().application())
                 .isEmpty();
     }
@@ -131,7 +131,7 @@ class TypedValuesTests {
     @ParameterizedTest
     @CsvSource({"'',false", "no,false", "OFF,false", "0,false", "'false ',false", "yes,true", "on,true", "' true',true"
     })
-    void beansFollowASwitchInEachSpelling(String value, boolean isOn) {
+    void conditionalBeansAcceptAllBooleanSpellings(String value, boolean isOn) {
         application("", "COORDINATION_SIDE_BY_SIDE=" + value).run(started -> {
             assertThat(started.getBean(CoordinationProperties.class).sideBySide())
                     .isEqualTo(isOn);
@@ -140,7 +140,7 @@ class TypedValuesTests {
     }
 
     @Test
-    void spacesAroundAStoreDoNotCount() {
+    void whitespaceAroundStoreIsIgnored() {
         application("coordination: {store: 'JDBC ', peers.enabled: 'no', jdbc.initialize-schema: always}")
                 .withBean(
                         DataSource.class,
@@ -166,13 +166,13 @@ class TypedValuesTests {
         "valkey,redis",
         "in-memory,local"
     })
-    void aProductAsStoreNamesTheRightValue(String product, String store) {
-        assertThat(refusal(application("coordination.store: " + product)))
+    void productNameAsStoreSuggestsCorrectValue(String product, String store) {
+        assertThat(startupFailure(application("coordination.store: " + product)))
                 .contains("use " + store + ". The value must be one of local, peers, jdbc, redis.");
     }
 
     @Test
-    void quantitiesAreReadInOtherFormsThanSpringBoots() {
+    void quantitiesAcceptAdditionalFormats() {
         CoordinationProperties properties = bound(application(
                 "coordination: {locks: {lease: 45 s, maximum-hold: 1m30s}, messages.buffered-bytes: 32Mi}",
                 "COORDINATION_LOCKS_MAXIMUM_WAITING=20_000",
@@ -186,18 +186,18 @@ class TypedValuesTests {
     }
 
     @Test
-    void annotationsReadTheSameForms() {
+    void annotationsAcceptTheSameFormats() {
         application("lease: 5 minutes")
                 .withBean(Invoices.class)
                 .run(started -> assertThat(started.getBean(Invoices.class).remaining())
                         .isBetween(Duration.ofMinutes(1), Duration.ofMinutes(5)));
-        assertThat(refusal(application("lease: 1m30").withBean(Invoices.class)))
+        assertThat(startupFailure(application("lease: 1m30").withBean(Invoices.class)))
                 .contains("lease = \"1m30\" is not a duration. Write it as 30s, ");
     }
 
     @Test
-    void valuesOfAllTypesAreRefusedAtOnceWithExamples() {
-        assertThat(refusal(application("""
+    void allInvalidValuesAreReportedTogether() {
+        assertThat(startupFailure(application("""
             coordination:
               jdbc: true
               locks: {lease: 1m30, renew: maybe, when-busy: wait, max-retries: 10k, minimum-hold: '${NOT_SET}'}
@@ -217,7 +217,7 @@ class TypedValuesTests {
     }
 
     @Test
-    void doubtfulValuesOfEarlierReleasesAreWarnedOf(CapturedOutput output) {
+    void suspiciousLegacyValuesLogWarnings(CapturedOutput output) {
         CoordinationProperties properties = bound(application(
                 "coordination: {node-id: 'a ', locks: {wait-at-most: '${WAIT:5000}', maximum-waiting: 10.000}}"));
 
@@ -229,7 +229,7 @@ class TypedValuesTests {
     }
 
     @Test
-    void aByteOrderMarkBeforeANamedLockIsNoProblem() {
+    void byteOrderMarkBeforeNamedLockIsIgnored() {
         var application =
                 application("").withPropertyValues("\u00ef\u00bb\u00bfcoordination.locks.names.seat.lease=3s");
 
@@ -237,18 +237,18 @@ class TypedValuesTests {
     }
 
     @Test
-    void thePropertiesOfTheApplicationAreBoundAsWithoutTheStarter() {
+    void applicationPropertyBindingIsUnaffected() {
         application("shop.timeout: 5000", "SHOP_LIMITS_SEND_INVOICES=7")
                 .withUserConfiguration(WithShop.class)
                 .run(started -> assertThat(started.getBean(Shop.class))
                         .isEqualTo(new Shop(Duration.ofSeconds(5), Map.of("send.invoices", 7))));
-        assertThat(refusal(application("shop.timeout: 30 s").withUserConfiguration(WithShop.class)))
+        assertThat(startupFailure(application("shop.timeout: 30 s").withUserConfiguration(WithShop.class)))
                 .contains("'30 s' is not a valid duration");
     }
 
     @Test
-    void theConvertersAndPlaceholdersOfTheApplicationApply() {
-        var application = application("coordination.locks.lease: '${lease}'").withUserConfiguration(OwnForms.class);
+    void applicationConvertersAndPlaceholdersApply() {
+        var application = application("coordination.locks.lease: '${lease}'").withUserConfiguration(CustomConversion.class);
 
         assertThat(bound(application).locks().lease()).hasSeconds(90);
     }
@@ -272,7 +272,7 @@ class TypedValuesTests {
     static class WithShop {}
 
     @Configuration(proxyBeanMethods = false)
-    static class OwnForms implements Converter<String, Duration> {
+    static class CustomConversion implements Converter<String, Duration> {
 
         @Bean
         static PropertySourcesPlaceholderConfigurer placeholders() {
@@ -285,8 +285,8 @@ class TypedValuesTests {
 
         @Bean
         @ConfigurationPropertiesBinding
-        static OwnForms converter() {
-            return new OwnForms();
+        static CustomConversion converter() {
+            return new CustomConversion();
         }
 
         @Override

@@ -1,6 +1,6 @@
 package io.coordination.spring.copies;
 
-import static io.coordination.jdbc.CopiesOnAStore.eventually;
+import static io.coordination.jdbc.StoreBackedInstances.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import io.coordination.ProcessId;
 import io.coordination.annotation.CausalListener;
 import io.coordination.causal.CrossInstanceSynchronizer;
-import io.coordination.jdbc.CopiesOnAStore;
+import io.coordination.jdbc.StoreBackedInstances;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.Lease;
 import io.coordination.lock.LockNotAcquiredException;
@@ -42,7 +42,7 @@ class ForgedLogLinesTests {
     private static final String SANITIZED = "text?FORGED";
 
     @RegisterExtension
-    final CopiesOnAStore copies = new CopiesOnAStore();
+    final StoreBackedInstances instances = new StoreBackedInstances();
 
     @AfterEach
     void noLineIsForged(CapturedOutput output) {
@@ -51,7 +51,7 @@ class ForgedLogLinesTests {
     }
 
     @Test
-    void exceptionsThatQuoteAPayloadAreSanitized(CapturedOutput output) {
+    void exceptionsQuotingPayloadAreSanitized(CapturedOutput output) {
         ConfigurableApplicationContext publisher = start("REDIS", "publisher", Application.class);
         start("REDIS", "listener", Listeners.class);
         eventually(() -> assertThat(publisher
@@ -69,18 +69,18 @@ class ForgedLogLinesTests {
     }
 
     @Test
-    void exceptionsOfDurableListenersAreSanitized(CapturedOutput output) {
-        ConfigurableApplicationContext copy =
+    void durableListenerExceptionsAreSanitized(CapturedOutput output) {
+        ConfigurableApplicationContext instance =
                 start("H2", "listener", Listeners.class, "--coordination.messages.topics.words.publish=durable");
 
-        copy.getBean(CrossInstanceSynchronizer.class).publish("words", TEXT);
+        instance.getBean(CrossInstanceSynchronizer.class).publish("words", TEXT);
 
         eventually(() ->
                 assertThat(output.getAll()).contains("It is stored as a dead letter", "Unknown word " + SANITIZED));
     }
 
     @Test
-    void theThreadOfAHolderAndTheUserOfAnActionAreSanitized(CapturedOutput output) throws Exception {
+    void holderThreadAndOperatorNamesAreSanitized(CapturedOutput output) throws Exception {
         ConfigurableApplicationContext holder = start("REDIS", "holder", Application.class);
         ConfigurableApplicationContext other = start("REDIS", "other", Application.class);
         Resource seat = Resource.named("seat");
@@ -109,7 +109,7 @@ class ForgedLogLinesTests {
     }
 
     @Test
-    void anUnreadableProcessFromARowIsSanitized() {
+    void malformedProcessIdIsSanitized() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> ProcessId.parse("node/" + TEXT))
                 .withMessageContaining(SANITIZED);
@@ -121,7 +121,7 @@ class ForgedLogLinesTests {
                 "--coordination.page.actions=true",
                 "--coordination.peers.direct=false",
                 "--management.endpoints.web.exposure.include=coordinationpage");
-        return copies.start(
+        return instances.start(
                 store,
                 List.of(application),
                 Stream.concat(common, Stream.of(arguments)).toArray(String[]::new));

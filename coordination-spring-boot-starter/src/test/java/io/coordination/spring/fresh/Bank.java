@@ -123,7 +123,7 @@ final class Bank {
     }
 
     /** Closes the applications after a test class. Databases and persistence units are reused by the next class. */
-    static final class Closing implements AfterAllCallback {
+    static final class CloseApplications implements AfterAllCallback {
         @Override
         public void afterAll(ExtensionContext context) {
             STARTED.values().forEach(bank -> bank.application.close());
@@ -226,7 +226,7 @@ final class Bank {
     }
 
     /** Runs and commits a transaction as another instance would. */
-    void elsewhere(Consumer<EntityManager> work) {
+    void onOtherInstance(Consumer<EntityManager> work) {
         otherInstance.runInTransaction(work);
     }
 
@@ -256,7 +256,7 @@ final class Bank {
         wallet.address = new Model.Address();
         wallet.address.city = "Oslo";
         content.accept(wallet);
-        elsewhere(other -> {
+        onOtherInstance(other -> {
             if (wallet.customer != null) {
                 other.persist(wallet.customer);
             }
@@ -270,8 +270,8 @@ final class Bank {
     }
 
     /** Changes or checks the committed state of a wallet. */
-    void committed(long id, Consumer<Model.Wallet> work) {
-        elsewhere(other -> work.accept(other.find(Model.Wallet.class, id)));
+    void withCommittedWallet(long id, Consumer<Model.Wallet> work) {
+        onOtherInstance(other -> work.accept(other.find(Model.Wallet.class, id)));
     }
 
     Model.Wallet find(long id) {

@@ -23,7 +23,7 @@ import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** Verifies the statements and connections that re-reading needs, and its limits. */
-@ExtendWith({Bank.Closing.class, OutputCaptureExtension.class})
+@ExtendWith({Bank.CloseApplications.class, OutputCaptureExtension.class})
 class CostTests {
 
     private final Bank bank = Bank.on(Database.POSTGRESQL);
@@ -31,7 +31,7 @@ class CostTests {
     /** Returns the ids of new rates, in order. */
     private List<Long> rates(int count) {
         List<Long> ids = Stream.generate(Bank::newId).limit(count).toList();
-        bank.elsewhere(
+        bank.onOtherInstance(
                 other -> other.createNativeQuery("insert into Rate (id, percent) select generate_series(?1, ?2), 0")
                         .setParameter(1, ids.get(0))
                         .setParameter(2, ids.get(count - 1))
@@ -48,12 +48,12 @@ class CostTests {
     }
 
     private void raiseRates() {
-        bank.elsewhere(other ->
+        bank.onOtherInstance(other ->
                 other.createQuery("update Rate set percent = percent + 1").executeUpdate());
     }
 
     @Test
-    void anEmptyContextTakesNoConnection() throws Exception {
+    void emptyContextUsesNoConnection() throws Exception {
         bank.request(() -> {
             bank.lock();
             assertThat(isConnected(bank.entities)).isFalse();
@@ -85,7 +85,7 @@ class CostTests {
     }
 
     @Test
-    void aSessionThatReturnsItsConnectionBetweenTransactionsStillDoes() {
+    void sessionStillReleasesConnectionBetweenTransactions() {
         long id = bank.wallet();
         try (EntityManagerFactory unit = bank.recordedUnit(
                         bank.pool,
@@ -94,7 +94,7 @@ class CostTests {
                                 "DELAYED_ACQUISITION_AND_RELEASE_AFTER_TRANSACTION"));
                 EntityManager entities = unit.createEntityManager()) {
             Wallet wallet = entities.find(Wallet.class, id);
-            bank.committed(id, other -> other.balance = 10);
+            bank.withCommittedWallet(id, other -> other.balance = 10);
             TransactionSynchronizationManager.bindResource(unit, new EntityManagerHolder(entities));
             try {
                 bank.lock();
@@ -107,7 +107,7 @@ class CostTests {
     }
 
     @Test
-    void beyondTheLimitTheEntityOfTheKeyAndTheNewestAreFresh(CapturedOutput log) throws Exception {
+    void keyEntityAndNewestAreRefreshedBeyondLimit(CapturedOutput log) throws Exception {
         List<Long> ids = rates(1_002);
         bank.request(() -> {
             List<Rate> rates = load(ids);
@@ -119,7 +119,7 @@ class CostTests {
     }
 
     @Test
-    void aLongLoopOfLocksReReadsLess(CapturedOutput log) throws Exception {
+    void longLoopOfLocksRereadsFewerEntities(CapturedOutput log) throws Exception {
         List<Long> ids = rates(1_000);
         bank.request(() -> {
             List<Rate> rates = load(ids);

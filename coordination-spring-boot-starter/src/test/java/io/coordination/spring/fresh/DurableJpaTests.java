@@ -76,7 +76,7 @@ class DurableJpaTests {
 
     @ParameterizedTest
     @StoreSource({"POSTGRESQL", "MARIADB", "MYSQL"})
-    void theVerdictIsCommittedWithTheEntitiesOrNotAtAll(Database database) throws Exception {
+    void verdictIsCommittedAtomicallyWithEntities(Database database) throws Exception {
         ExecutorService threads = Executors.newFixedThreadPool(20);
         try (HikariDataSource pool = database.pool(2);
                 EntityManagerFactory unit = Bank.unit(pool, Map.of("hibernate.hbm2ddl.auto", "update"));

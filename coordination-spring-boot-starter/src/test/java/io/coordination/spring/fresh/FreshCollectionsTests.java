@@ -24,7 +24,7 @@ import org.springframework.dao.OptimisticLockingFailureException;
 /** Tests for collections that a request loaded before acquiring its lock. */
 @ParameterizedClass
 @StoreSource({"POSTGRESQL", "MARIADB", "MYSQL"})
-@ExtendWith(Bank.Closing.class)
+@ExtendWith(Bank.CloseApplications.class)
 class FreshCollectionsTests {
 
     private final Bank bank;
@@ -50,11 +50,11 @@ class FreshCollectionsTests {
     }
 
     @Test
-    void addedAndRemovedElementsAreSeenAndFurtherChangesAreSaved() throws Exception {
+    void refreshedCollectionsCanBeChangedAndSaved() throws Exception {
         bank.request(() -> {
             Wallet wallet = loaded();
             Set<String> argument = wallet.tags;
-            bank.committed(id, other -> {
+            bank.withCommittedWallet(id, other -> {
                 other.balance = 10;
                 other.payments.remove(0);
                 Bank.pay(other, 3);
@@ -76,7 +76,7 @@ class FreshCollectionsTests {
                 wallet.address.phones.add("3");
             });
         });
-        bank.committed(id, wallet -> {
+        bank.withCommittedWallet(id, wallet -> {
             assertThat(wallet.payments).extracting(Payment::amount).containsExactly(2, 4);
             assertThat(wallet.tags).containsOnly("b", "c", "d");
             assertThat(wallet.steps).extracting(Step::name).containsExactly("b", "a", "c");
@@ -85,20 +85,20 @@ class FreshCollectionsTests {
     }
 
     @Test
-    void aSortedCollectionGetsItsNewOrder() throws Exception {
+    void sortedCollectionGetsItsNewOrder() throws Exception {
         bank.request(() -> {
             Wallet wallet = loaded();
-            bank.committed(id, other -> other.payments.get(0).amount = 3);
+            bank.withCommittedWallet(id, other -> other.payments.get(0).amount = 3);
             bank.lock();
             assertThat(wallet.payments).extracting(Payment::amount).containsExactly(2, 3);
         });
     }
 
     @Test
-    void reReadingCausesNoWrite() throws Exception {
+    void rereadingCausesNoWrite() throws Exception {
         bank.request(() -> {
             loaded();
-            bank.committed(id, other -> {
+            bank.withCommittedWallet(id, other -> {
                 other.balance = 10;
                 other.payments.clear();
                 other.tags.clear();
@@ -111,31 +111,31 @@ class FreshCollectionsTests {
     }
 
     @Test
-    void aLoopOverACollectionSurvivesItsUpdate() throws Exception {
+    void iterationSurvivesCollectionRefresh() throws Exception {
         bank.request(() -> {
             Wallet wallet = loaded();
             for (Payment payment : wallet.payments) {
-                bank.committed(id, other -> Bank.pay(other, 100));
+                bank.withCommittedWallet(id, other -> Bank.pay(other, 100));
                 bank.service.locked(payment.id, () -> payment.amount += 10);
             }
             assertThat(wallet.payments).hasSize(4);
         });
-        bank.committed(
+        bank.withCommittedWallet(
                 id,
                 wallet ->
                         assertThat(wallet.payments).extracting(Payment::amount).containsExactly(11, 12, 100, 100));
     }
 
     @Test
-    void changedCollectionsKeepTheirChangesWhileTheirOwnerIsFresh() throws Exception {
+    void changedCollectionsSurviveRefreshOfTheirOwner() throws Exception {
         bank.request(() -> {
             Wallet wallet = bank.find(id);
             Bank.pay(wallet, 3);
             wallet.tags.remove("a");
-            bank.committed(id, other -> other.balance = 10);
+            bank.withCommittedWallet(id, other -> other.balance = 10);
             bank.service.locked(id, () -> wallet.balance++);
         });
-        bank.committed(id, wallet -> {
+        bank.withCommittedWallet(id, wallet -> {
             assertThat(wallet.balance).isEqualTo(11);
             assertThat(wallet.payments).hasSize(3);
             assertThat(wallet.tags).containsOnly("b");
@@ -143,22 +143,22 @@ class FreshCollectionsTests {
     }
 
     @Test
-    void aReplacedCollectionIsSaved() throws Exception {
+    void replacedCollectionIsSaved() throws Exception {
         bank.request(() -> {
             bank.find(id).tags = new HashSet<>(Set.of("z"));
-            bank.committed(id, other -> other.balance = 10);
+            bank.withCommittedWallet(id, other -> other.balance = 10);
             bank.service.locked(id, () -> {});
         });
-        bank.committed(id, wallet -> assertThat(wallet.tags).containsOnly("z"));
+        bank.withCommittedWallet(id, wallet -> assertThat(wallet.tags).containsOnly("z"));
     }
 
     @Test
-    void aVersionStillProtectsAChangedCollection() throws Exception {
+    void versionStillProtectsChangedCollection() throws Exception {
         Customer saved = Bank.customer("Ann");
-        bank.elsewhere(other -> other.persist(saved));
+        bank.onOtherInstance(other -> other.persist(saved));
         bank.request(() -> {
             bank.entities.find(Customer.class, saved.id).roles.add("buyer");
-            bank.elsewhere(other -> other.find(Customer.class, saved.id).roles.add("seller"));
+            bank.onOtherInstance(other -> other.find(Customer.class, saved.id).roles.add("seller"));
             assertThatThrownBy(() -> bank.service.locked(saved.id, () -> {}))
                     .isInstanceOf(OptimisticLockingFailureException.class);
         });
@@ -169,7 +169,7 @@ class FreshCollectionsTests {
         bank.request(() -> {
             bank.entities.unwrap(Session.class).enableFilter("large").setParameter("least", 2);
             Wallet wallet = loaded();
-            bank.committed(id, other -> Bank.pay(other, 3));
+            bank.withCommittedWallet(id, other -> Bank.pay(other, 3));
             bank.lock();
             assertThat(wallet.payments).extracting(Payment::amount).containsExactly(2, 3);
         });

@@ -30,7 +30,7 @@ import org.springframework.transaction.TransactionDefinition;
  */
 @ParameterizedClass
 @StoreSource({"POSTGRESQL", "MARIADB", "MYSQL"})
-@ExtendWith(Bank.Closing.class)
+@ExtendWith(Bank.CloseApplications.class)
 class FreshEntitiesTests {
 
     private final Bank bank;
@@ -40,34 +40,34 @@ class FreshEntitiesTests {
     }
 
     @Test
-    void anEntityPassedAsAnArgumentIsFreshAndSaved() throws Exception {
+    void entityPassedAsArgumentIsRefreshedAndSaved() throws Exception {
         long id = bank.wallet();
         bank.request(() -> {
             Wallet argument = bank.find(id);
-            bank.committed(id, wallet -> wallet.balance = 10);
+            bank.withCommittedWallet(id, wallet -> wallet.balance = 10);
             bank.service.locked(id, () -> argument.balance++);
             assertThat(bank.find(id)).isSameAs(argument);
         });
-        bank.committed(id, wallet -> assertThat(wallet.balance).isEqualTo(11));
+        bank.withCommittedWallet(id, wallet -> assertThat(wallet.balance).isEqualTo(11));
     }
 
     @Test
-    void anOuterTransactionWithoutOpenInViewSeesFreshData() {
+    void outerTransactionWithoutOpenInViewSeesFreshData() {
         long id = bank.wallet();
         bank.inTransaction(() -> {
             bank.find(id);
-            bank.committed(id, wallet -> wallet.balance = 10);
+            bank.withCommittedWallet(id, wallet -> wallet.balance = 10);
             bank.service.locked(id, () -> bank.find(id).balance++);
         });
-        bank.committed(id, wallet -> assertThat(wallet.balance).isEqualTo(11));
+        bank.withCommittedWallet(id, wallet -> assertThat(wallet.balance).isEqualTo(11));
     }
 
     @Test
-    void embeddablesAndAssociationsAreFresh() throws Exception {
+    void embeddablesAndAssociationsAreRefreshed() throws Exception {
         long id = bank.wallet(wallet -> wallet.customer = Bank.customer("Ann"));
         bank.request(() -> {
             Wallet wallet = bank.find(id);
-            bank.elsewhere(other -> {
+            bank.onOtherInstance(other -> {
                 Wallet same = other.find(Wallet.class, id);
                 same.address.city = "Rome";
                 same.customer = other.merge(Bank.customer("Bob"));
@@ -87,52 +87,52 @@ class FreshEntitiesTests {
     }
 
     @Test
-    void aVersionAndALargeObjectAreFresh() throws Exception {
+    void versionAndLargeObjectAreRefreshed() throws Exception {
         Customer saved = Bank.customer("Ann");
         saved.biography = "Born";
-        bank.elsewhere(other -> other.persist(saved));
+        bank.onOtherInstance(other -> other.persist(saved));
         bank.request(() -> {
             bank.inTransaction(() -> bank.entities.find(Customer.class, saved.id));
-            bank.elsewhere(other -> other.find(Customer.class, saved.id).biography += ", grew");
+            bank.onOtherInstance(other -> other.find(Customer.class, saved.id).biography += ", grew");
             bank.service.locked(saved.id, () -> bank.entities.find(Customer.class, saved.id).biography += ", paid");
         });
-        bank.elsewhere(other ->
+        bank.onOtherInstance(other ->
                 assertThat(other.find(Customer.class, saved.id).biography).isEqualTo("Born, grew, paid"));
     }
 
     @Test
-    void aSubclassWithACompositeIdIsFresh() throws Exception {
+    void subclassWithCompositeIdIsRefreshed() throws Exception {
         Box saved = new Box();
         saved.hall = Bank.newId();
         SeatId id = new SeatId(saved.hall, 0);
-        bank.elsewhere(other -> other.persist(saved));
+        bank.onOtherInstance(other -> other.persist(saved));
         bank.request(() -> {
             Box box = bank.entities.find(Box.class, id);
-            bank.elsewhere(other -> other.find(Box.class, id).chairs = 4);
+            bank.onOtherInstance(other -> other.find(Box.class, id).chairs = 4);
             bank.lock();
             assertThat(box.chairs).isEqualTo(4);
         });
     }
 
     @Test
-    void aReadOnlyEntityIsFreshAndStaysReadOnly() throws Exception {
+    void readOnlyEntityIsRefreshedAndStaysReadOnly() throws Exception {
         long id = bank.wallet(wallet -> wallet.tags.add("old"));
         bank.request(() -> {
             Wallet wallet = bank.find(id);
             Hibernate.initialize(wallet.tags);
             bank.entities.unwrap(Session.class).setReadOnly(wallet, true);
-            bank.committed(id, other -> {
+            bank.withCommittedWallet(id, other -> {
                 other.balance = 10;
                 other.tags.add("new");
             });
             bank.service.locked(id, () -> assertThat(wallet.balance++).isEqualTo(10));
             assertThat(wallet.tags).containsOnly("old", "new");
         });
-        bank.committed(id, wallet -> assertThat(wallet.balance).isEqualTo(10));
+        bank.withCommittedWallet(id, wallet -> assertThat(wallet.balance).isEqualTo(10));
     }
 
     @Test
-    void proxiesAndCollectionsStayLazyAndLoadInTheView() throws Exception {
+    void proxiesAndCollectionsStayLazy() throws Exception {
         long id = bank.wallet(wallet -> {
             wallet.customer = Bank.customer("Ann");
             Bank.pay(wallet, 5);
@@ -140,7 +140,7 @@ class FreshEntitiesTests {
         bank.request(() -> {
             Wallet wallet = bank.find(id);
             List<Payment> payments = wallet.payments;
-            bank.committed(id, other -> other.balance = 10);
+            bank.withCommittedWallet(id, other -> other.balance = 10);
             bank.service.locked(id, () -> wallet.balance++);
             assertThat(Hibernate.isInitialized(wallet.customer)).isFalse();
             assertThat(Hibernate.isInitialized(payments)).isFalse();
@@ -150,13 +150,13 @@ class FreshEntitiesTests {
     }
 
     @Test
-    void aLoadedProxyIsFreshAndKeepsItsIdentity() throws Exception {
+    void loadedProxyIsRefreshedAndKeepsItsIdentity() throws Exception {
         Customer saved = Bank.customer("Ann");
-        bank.elsewhere(other -> other.persist(saved));
+        bank.onOtherInstance(other -> other.persist(saved));
         bank.request(() -> {
             Customer proxy = bank.entities.getReference(Customer.class, saved.id);
             proxy.name();
-            bank.elsewhere(other -> other.find(Customer.class, saved.id).name = "Bob");
+            bank.onOtherInstance(other -> other.find(Customer.class, saved.id).name = "Bob");
             bank.lock();
             assertThat(proxy.name()).isEqualTo("Bob");
             assertThat(bank.entities.find(Customer.class, saved.id)).isSameAs(proxy);
@@ -164,12 +164,12 @@ class FreshEntitiesTests {
     }
 
     @Test
-    void aDeletedEntityIsNotFoundAndCanBeCreatedAgain() throws Exception {
+    void deletedEntityIsNotFoundAndCanBeRecreated() throws Exception {
         long id = bank.wallet(wallet -> Bank.pay(wallet, 5));
         bank.request(() -> {
             Wallet deleted = bank.find(id);
             Hibernate.initialize(deleted.payments);
-            bank.elsewhere(other -> other.remove(other.find(Wallet.class, id)));
+            bank.onOtherInstance(other -> other.remove(other.find(Wallet.class, id)));
             bank.service.locked(id, () -> assertThat(bank.find(id)).isNull());
             assertThat(deleted.tags).isEmpty();
             bank.service.locked(id, () -> {
@@ -179,25 +179,25 @@ class FreshEntitiesTests {
                 bank.entities.persist(again);
             });
         });
-        bank.committed(id, wallet -> {
+        bank.withCommittedWallet(id, wallet -> {
             assertThat(wallet.balance).isEqualTo(3);
             assertThat(wallet.payments).isEmpty();
         });
     }
 
     @Test
-    void aChangeOfADeletedEntityFailsInsteadOfVanishing() throws Exception {
+    void changingDeletedEntityFails() throws Exception {
         long id = bank.wallet();
         bank.request(() -> {
             Wallet argument = bank.find(id);
-            bank.elsewhere(other -> other.remove(other.find(Wallet.class, id)));
+            bank.onOtherInstance(other -> other.remove(other.find(Wallet.class, id)));
             assertThatThrownBy(() -> bank.service.locked(id, () -> argument.balance++))
                     .isInstanceOf(OptimisticLockingFailureException.class);
         });
     }
 
     @Test
-    void pendingChangesStayAndAreNotFlushed() {
+    void pendingChangesAreKeptAndNotFlushed() {
         long parent = bank.wallet(wallet -> Bank.pay(wallet, 5));
         long changed = bank.wallet();
         long removed = bank.wallet();
@@ -209,14 +209,14 @@ class FreshEntitiesTests {
             addCard(bank.find(withNewCard));
             bank.entities.remove(bank.find(removed));
             bank.entities.persist(persisted);
-            List.of(parent, changed, withNewCard).forEach(id -> bank.committed(id, wallet -> wallet.balance = 10));
+            List.of(parent, changed, withNewCard).forEach(id -> bank.withCommittedWallet(id, wallet -> wallet.balance = 10));
             bank.statements.clear();
             bank.lock();
             assertThat(bank.statements).allMatch(sql -> sql.startsWith("select"));
             assertThat(bank.find(parent).balance).isEqualTo(10);
             assertThat(bank.find(withNewCard).balance).isEqualTo(10);
         });
-        bank.elsewhere(other -> {
+        bank.onOtherInstance(other -> {
             assertThat(other.find(Wallet.class, parent).payments)
                     .extracting(Payment::amount)
                     .containsExactly(6);
@@ -228,7 +228,7 @@ class FreshEntitiesTests {
     }
 
     @Test
-    void anEntityWhoseChangesWereSavedIsFreshAgain() throws Exception {
+    void entityIsRefreshedAfterItsChangesWereSaved() throws Exception {
         long id = bank.wallet();
         bank.request(() -> {
             Wallet wallet = bank.find(id);
@@ -236,18 +236,18 @@ class FreshEntitiesTests {
                 wallet.tags = new HashSet<>(Set.of("replaced"));
                 addCard(wallet);
             });
-            bank.committed(id, other -> {
+            bank.withCommittedWallet(id, other -> {
                 other.balance = 10;
                 other.tags.add("added");
             });
             bank.service.locked(id, () -> wallet.balance++);
             assertThat(wallet.tags).containsOnly("replaced", "added");
         });
-        bank.committed(id, wallet -> assertThat(wallet.balance).isEqualTo(11));
+        bank.withCommittedWallet(id, wallet -> assertThat(wallet.balance).isEqualTo(11));
     }
 
     @Test
-    void changesThroughEarlierReferencesToValuesAreSaved() throws Exception {
+    void changesThroughEarlierValueReferencesAreSaved() throws Exception {
         long id = bank.wallet(wallet -> {
             wallet.note = new Note();
             wallet.note.text = "old";
@@ -256,39 +256,39 @@ class FreshEntitiesTests {
             Wallet wallet = bank.find(id);
             Model.Address address = wallet.address;
             Note note = wallet.note;
-            bank.committed(id, other -> other.balance = 10);
+            bank.withCommittedWallet(id, other -> other.balance = 10);
             bank.service.locked(id, () -> {
                 wallet.balance++;
                 address.city = "Rome";
                 note.text = "new";
             });
         });
-        bank.committed(
+        bank.withCommittedWallet(
                 id,
                 wallet -> assertThat(List.of(wallet.balance, wallet.address.city, wallet.note.text))
                         .isEqualTo(List.of(11, "Rome", "new")));
     }
 
     @Test
-    void anOptimisticLockStillFails() {
+    void optimisticLockStillFails() {
         Customer saved = Bank.customer("Ann");
-        bank.elsewhere(other -> other.persist(saved));
+        bank.onOtherInstance(other -> other.persist(saved));
         assertThatThrownBy(() -> bank.inTransaction(() -> {
                     bank.entities.find(Customer.class, saved.id, LockModeType.OPTIMISTIC);
-                    bank.elsewhere(other -> other.find(Customer.class, saved.id).name = "Bob");
+                    bank.onOtherInstance(other -> other.find(Customer.class, saved.id).name = "Bob");
                     bank.lock();
                 }))
                 .isInstanceOf(OptimisticLockingFailureException.class);
     }
 
     @Test
-    void aLockedRowIsNotSetBackToTheSnapshot() {
+    void lockedRowIsNotRevertedToSnapshot() {
         long first = bank.wallet();
         Customer saved = Bank.customer("Ann");
-        bank.elsewhere(other -> other.persist(saved));
+        bank.onOtherInstance(other -> other.persist(saved));
         bank.inTransaction(TransactionDefinition.ISOLATION_DEFAULT, () -> {
             bank.find(first);
-            bank.elsewhere(other -> other.find(Customer.class, saved.id).name = "Bob");
+            bank.onOtherInstance(other -> other.find(Customer.class, saved.id).name = "Bob");
             Customer customer = bank.entities.find(Customer.class, saved.id, LockModeType.PESSIMISTIC_WRITE);
             Hibernate.initialize(customer.roles);
             bank.lock();
@@ -297,12 +297,12 @@ class FreshEntitiesTests {
     }
 
     @Test
-    void theSecondLevelCacheIsBypassed() throws Exception {
+    void secondLevelCacheIsBypassed() throws Exception {
         Rate saved = new Rate();
         saved.id = Bank.newId();
-        bank.elsewhere(other -> other.persist(saved));
+        bank.onOtherInstance(other -> other.persist(saved));
         bank.entities.find(Rate.class, saved.id);
-        bank.elsewhere(other -> other.find(Rate.class, saved.id).percent = 5);
+        bank.onOtherInstance(other -> other.find(Rate.class, saved.id).percent = 5);
         bank.request(() -> {
             Rate rate = bank.entities.find(Rate.class, saved.id);
             assertThat(rate.percent).as("from the cache").isZero();
@@ -312,11 +312,11 @@ class FreshEntitiesTests {
     }
 
     @Test
-    void everyPersistenceUnitIsFreshEvenWithoutAutoCommit() throws Exception {
+    void everyPersistenceUnitIsRefreshedWithoutAutoCommit() throws Exception {
         long id = bank.wallet();
         bank.request(() -> {
             List<Wallet> wallets = List.of(bank.find(id), bank.secondUnit.find(Wallet.class, id));
-            bank.committed(id, wallet -> wallet.balance = 10);
+            bank.withCommittedWallet(id, wallet -> wallet.balance = 10);
             bank.lock();
             assertThat(wallets).allMatch(wallet -> wallet.balance == 10);
             // PostgreSQL rejects this call inside an open transaction
@@ -325,36 +325,36 @@ class FreshEntitiesTests {
     }
 
     @Test
-    void entityListenersMayTakeLocks() throws Exception {
+    void entityListenersCanAcquireLocks() throws Exception {
         Audited saved = new Audited();
         saved.id = Bank.newId();
-        bank.elsewhere(other -> other.persist(saved));
+        bank.onOtherInstance(other -> other.persist(saved));
         bank.request(() -> {
             Audited.LISTENER.set(bank::lock);
             try {
                 Audited audited = bank.entities.find(Audited.class, saved.id);
-                bank.elsewhere(other ->
+                bank.onOtherInstance(other ->
                         other.createQuery("update Audited set visits = 10").executeUpdate());
                 bank.service.locked(saved.id, () -> audited.visits++);
             } finally {
                 Audited.LISTENER.remove();
             }
         });
-        bank.elsewhere(
+        bank.onOtherInstance(
                 other -> assertThat(other.find(Audited.class, saved.id).visits).isEqualTo(11));
     }
 
     @Test
-    void aRowThatIsDeletedDuringTheReReadIsNotFound() throws Exception {
+    void rowDeletedDuringRereadIsNotFound() throws Exception {
         Audited saved = new Audited();
         saved.id = Bank.newId();
-        bank.elsewhere(other -> other.persist(saved));
+        bank.onOtherInstance(other -> other.persist(saved));
         bank.request(() -> {
             Audited audited = bank.entities.find(Audited.class, saved.id);
-            bank.elsewhere(other -> other.find(Audited.class, saved.id).visits = 10);
+            bank.onOtherInstance(other -> other.find(Audited.class, saved.id).visits = 10);
             Audited.LISTENER.set(() -> {
                 Audited.LISTENER.remove();
-                bank.elsewhere(other -> other.remove(other.find(Audited.class, saved.id)));
+                bank.onOtherInstance(other -> other.remove(other.find(Audited.class, saved.id)));
             });
             bank.lock();
             assertThat(bank.entities.find(Audited.class, saved.id)).isNull();

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.mybatis.spring.SqlSessionTemplate;
 import org.mybatis.spring.transaction.SpringManagedTransactionFactory;
 
-@ExtendWith(Bank.Closing.class)
+@ExtendWith(Bank.CloseApplications.class)
 class MyBatisTests {
 
     interface Wallets {
@@ -19,7 +19,7 @@ class MyBatisTests {
     }
 
     @Test
-    void aRepeatedQueryInAnOuterTransactionIsFreshInsideTheLock() {
+    void repeatedQueryInOuterTransactionIsFreshInsideLock() {
         Bank bank = Bank.on(Database.POSTGRESQL);
         long id = bank.wallet();
         var configuration = new org.apache.ibatis.session.Configuration(
@@ -29,7 +29,7 @@ class MyBatisTests {
                 new SqlSessionTemplate(new SqlSessionFactoryBuilder().build(configuration)).getMapper(Wallets.class);
         bank.inTransaction(() -> {
             wallets.balance(id);
-            bank.committed(id, wallet -> wallet.balance = 10);
+            bank.withCommittedWallet(id, wallet -> wallet.balance = 10);
             assertThat(wallets.balance(id)).as("from the cache").isZero();
             bank.service.locked(id, () -> assertThat(wallets.balance(id)).isEqualTo(10));
         });

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
-@ExtendWith({Bank.Closing.class, OutputCaptureExtension.class})
+@ExtendWith({Bank.CloseApplications.class, OutputCaptureExtension.class})
 class RareMappingsTests {
 
     private final Bank bank = Bank.on(Database.POSTGRESQL);
@@ -30,7 +30,7 @@ class RareMappingsTests {
         saved.code = "shop " + Bank.newId();
         saved.ownBrand = new Brand();
         extend(saved, 1);
-        bank.elsewhere(other -> {
+        bank.onOtherInstance(other -> {
             other.persist(saved);
             Licence licence = new Licence();
             licence.shop = saved;
@@ -60,7 +60,7 @@ class RareMappingsTests {
     }
 
     @Test
-    void unchangedEntitiesAreLeftAlone(CapturedOutput log) throws Exception {
+    void unchangedEntitiesAreNotModified(CapturedOutput log) throws Exception {
         bank.request(() -> {
             Shop shop = loaded().shop;
             Position till = shop.tills.iterator().next();
@@ -74,11 +74,11 @@ class RareMappingsTests {
     }
 
     @Test
-    void allAttributesAreFreshAndCanBeChanged(CapturedOutput log) throws Exception {
+    void allAttributesAreRefreshedAndCanBeChanged(CapturedOutput log) throws Exception {
         bank.request(() -> {
             Licence licence = loaded();
             Shop shop = licence.shop;
-            bank.elsewhere(other -> {
+            bank.onOtherInstance(other -> {
                 Shop same = other.find(Shop.class, saved.id);
                 same.sales = 10;
                 same.code += " renamed";
@@ -106,7 +106,7 @@ class RareMappingsTests {
             });
             bank.service.locked(saved.id, () -> {});
         });
-        bank.elsewhere(other -> {
+        bank.onOtherInstance(other -> {
             Shop shop = other.find(Shop.class, saved.id);
             assertThat(List.of(shop.sales, shop.shelves.get(0).boxes)).containsOnly(11);
             assertThat(shop.stocks).extracting(stock -> stock.pieces).containsOnly(11, 1, 0);

@@ -35,7 +35,7 @@ import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
 /** Tests each way of acquiring a lock, in a request that has already read a wallet. */
-@ExtendWith(Bank.Closing.class)
+@ExtendWith(Bank.CloseApplications.class)
 class RoutesTests {
 
     private final Bank bank = Bank.on(Database.POSTGRESQL);
@@ -120,24 +120,24 @@ class RoutesTests {
 
     @ParameterizedTest
     @EnumSource
-    void aDepositAddsToThatOfThePreviousHolder(Route route) throws Exception {
+    void depositAddsToPreviousHoldersDeposit(Route route) throws Exception {
         long id = bank.wallet();
         bank.request(() -> {
             bank.find(id);
-            bank.committed(id, wallet -> wallet.balance = 10);
+            bank.withCommittedWallet(id, wallet -> wallet.balance = 10);
             route.locking.run(bank, id, () -> bank.inTransaction(() -> bank.find(id).balance++));
         });
-        bank.committed(id, wallet -> assertThat(wallet.balance).isEqualTo(11));
+        bank.withCommittedWallet(id, wallet -> assertThat(wallet.balance).isEqualTo(11));
     }
 
     @Test
-    void aLeaderSeesWhatWasCommittedBeforeItsTerm() throws Exception {
+    void leaderSeesDataCommittedBeforeItsTerm() throws Exception {
         long id = bank.wallet();
         bank.request(() -> {
             InstanceCoordinator coordinator = bank.application.getBean(InstanceCoordinator.class);
             coordinator.pause().toCompletableFuture().get();
             Wallet wallet = bank.find(id);
-            bank.committed(id, other -> other.balance = 10);
+            bank.withCommittedWallet(id, other -> other.balance = 10);
             coordinator.start();
             await().atMost(Duration.ofMinutes(1)).until(() -> coordinator.isLeader("bank"));
             coordinator.callAsLeader("bank", term -> assertThat(wallet.balance).isEqualTo(10));
@@ -145,31 +145,31 @@ class RoutesTests {
     }
 
     @Test
-    void concurrentRequestsOnAFullPoolLoseNoDeposit() throws Exception {
+    void concurrentRequestsOnExhaustedPoolLoseNoDeposit() throws Exception {
         long id = bank.wallet();
         int requests = bank.pool.getMaximumPoolSize();
-        CyclicBarrier allHaveRead = new CyclicBarrier(requests);
+        CyclicBarrier readBarrier = new CyclicBarrier(requests);
         Callable<Boolean> deposit = () -> {
             bank.request(() -> {
                 bank.find(id);
-                allHaveRead.await(1, TimeUnit.MINUTES);
+                readBarrier.await(1, TimeUnit.MINUTES);
                 bank.service.locked(id, () -> bank.find(id).balance++);
             });
             return true;
         };
         ExecutorService clients = Executors.newFixedThreadPool(requests);
         try {
-            for (Future<Boolean> answer : clients.invokeAll(Collections.nCopies(requests, deposit))) {
-                answer.get();
+            for (Future<Boolean> result : clients.invokeAll(Collections.nCopies(requests, deposit))) {
+                result.get();
             }
         } finally {
             clients.shutdown();
         }
-        bank.committed(id, wallet -> assertThat(wallet.balance).isEqualTo(requests));
+        bank.withCommittedWallet(id, wallet -> assertThat(wallet.balance).isEqualTo(requests));
     }
 
     @Test
-    void reEntryReadsNothing() throws Exception {
+    void reentryReadsNothing() throws Exception {
         long id = bank.wallet();
         bank.request(() -> bank.service.locked(id, () -> {
             bank.find(id);
@@ -179,7 +179,7 @@ class RoutesTests {
     }
 
     @Test
-    void withoutJpaAndMyBatisTheirListenersDoNotExist() {
+    void listenersAreAbsentWithoutJpaAndMyBatis() {
         new ApplicationContextRunner()
                 .withConfiguration(AutoConfigurations.of(FreshDataAutoConfiguration.class))
                 .withClassLoader(new FilteredClassLoader("jakarta.persistence", "org.mybatis"))

@@ -29,7 +29,7 @@ import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** Each warning is logged only once per method, so most tests acquire the lock from their own code. */
-@ExtendWith({Bank.Closing.class, OutputCaptureExtension.class})
+@ExtendWith({Bank.CloseApplications.class, OutputCaptureExtension.class})
 class StaleReadWarningsTests {
 
     private static final String WARNING = "may read stale data";
@@ -43,7 +43,7 @@ class StaleReadWarningsTests {
     }
 
     @Test
-    void aChangedEntityIsReportedOnceForEachMethod(CapturedOutput log) throws Exception {
+    void changedEntityIsReportedOncePerMethod(CapturedOutput log) throws Exception {
         for (int i = 0; i < 2; i++) {
             bank.request(() -> {
                 bank.find(id).balance++;
@@ -78,20 +78,20 @@ class StaleReadWarningsTests {
     }
 
     @Test
-    void aChangeUnderAnOuterLockIsReportedOnlyIfItsRowHasChangedToo(CapturedOutput log) throws Exception {
+    void changeUnderOuterLockIsReportedOnlyIfRowChanged(CapturedOutput log) throws Exception {
         Resource inner = Resource.named("inner");
         bank.request(() -> bank.locks.run(Resource.named("outer"), outer -> {
             bank.find(id).balance++;
             bank.locks.run(inner, lease -> {});
             assertThat(log).doesNotContain(WARNING);
-            bank.committed(id, wallet -> wallet.balance = 10);
+            bank.withCommittedWallet(id, wallet -> wallet.balance = 10);
             bank.locks.run(inner, lease -> {});
             assertThat(log).containsOnlyOnce("was changed before the lock");
         }));
     }
 
     @Test
-    void aSnapshotIsReportedOnceWithTheAnnotatedMethod(CapturedOutput log) {
+    void snapshotIsReportedOnceWithAnnotatedMethod(CapturedOutput log) {
         for (int i = 0; i < 2; i++) {
             bank.inTransaction(TransactionDefinition.ISOLATION_DEFAULT, () -> {
                 read();
@@ -110,14 +110,14 @@ class StaleReadWarningsTests {
     }
 
     @Test
-    void theRemediesForASnapshotEndItsWarning(CapturedOutput log) {
+    void snapshotRemediesSuppressWarning(CapturedOutput log) {
         bank.inTransaction(TransactionDefinition.ISOLATION_READ_COMMITTED, () -> {
             read();
             take(bank.locks);
         });
         bank.inTransaction(TransactionDefinition.ISOLATION_DEFAULT, () -> {
             bank.find(id);
-            bank.committed(id, wallet -> wallet.balance = 10);
+            bank.withCommittedWallet(id, wallet -> wallet.balance = 10);
             bank.service.inNewTransaction(
                     id, () -> assertThat(bank.find(id).balance).isEqualTo(10));
         });
@@ -126,7 +126,7 @@ class StaleReadWarningsTests {
 
     @ParameterizedTest
     @StoreSource({"POSTGRESQL", "MARIADB", "MYSQL"})
-    void withPlainJdbcOnlyATransactionThatHasReadIsReported(Database database, CapturedOutput log) {
+    void plainJdbcWarnsOnlyAfterTransactionHasRead(Database database, CapturedOutput log) {
         Bank.on(database); // Creates the tables
         try (HikariDataSource pool = database.pool(1);
                 DistributedLockManager locks = withNewWarnings()) {
@@ -159,7 +159,7 @@ class StaleReadWarningsTests {
     }
 
     @Test
-    void aLazyConnectionIsNotFetched() {
+    void lazyConnectionIsNotFetched() {
         try (HikariDataSource pool = Database.MARIADB.pool(1)) {
             new TransactionTemplate(new JdbcTransactionManager(new LazyConnectionDataSourceProxy(pool)))
                     .executeWithoutResult(status -> {
@@ -171,7 +171,7 @@ class StaleReadWarningsTests {
     }
 
     @Test
-    void aFailedTransactionDoesNotKeepALockedMethodFromItsOwn() {
+    void failedOuterTransactionDoesNotAffectRequiresNew() {
         Bank postgres = Bank.on(Database.POSTGRESQL);
         long wallet = postgres.wallet();
         assertThatThrownBy(() -> postgres.inTransaction(() -> {
@@ -183,11 +183,11 @@ class StaleReadWarningsTests {
                     }
                 }))
                 .hasMessageContaining("by zero");
-        postgres.committed(wallet, failed -> assertThat(failed.balance).isEqualTo(-1));
+        postgres.withCommittedWallet(wallet, failed -> assertThat(failed.balance).isEqualTo(-1));
     }
 
     @Test
-    void aFailureOfTheDatabaseEndsTheCallAndReleasesTheLock() throws Exception {
+    void databaseFailureEndsCallAndReleasesLock() throws Exception {
         bank.request(() -> {
             bank.find(id);
             bank.entities.unwrap(Session.class).doWork(connection -> connection.abort(Runnable::run));
@@ -199,14 +199,14 @@ class StaleReadWarningsTests {
     }
 
     @Test
-    void anEntityThatCannotBeCopiedIsReportedAndOthersAreFresh(CapturedOutput log) throws Exception {
+    void uncopyableEntityIsReportedAndOthersAreFresh(CapturedOutput log) throws Exception {
         Audited saved = new Audited();
         saved.id = Bank.newId();
-        bank.elsewhere(other -> other.persist(saved));
+        bank.onOtherInstance(other -> other.persist(saved));
         bank.request(() -> {
             Wallet wallet = bank.find(id);
             bank.entities.find(Audited.class, saved.id);
-            bank.committed(id, other -> other.balance = 10);
+            bank.withCommittedWallet(id, other -> other.balance = 10);
             Audited.LISTENER.set(() -> {
                 Audited.LISTENER.remove();
                 throw new IllegalStateException("Loaded twice");

@@ -65,35 +65,35 @@ class CronTimesTests {
         "Africa/Cairo, 2010",
         "Pacific/Apia, 2011"
     })
-    void theTimesAroundEachChangeOfTheClocksAreThoseOfAFullSearch(ZoneId zone, int year) {
-        List<Instant> changes = Stream.iterate(
-                        LocalDateTime.of(year, 1, 1, 0, 0).toInstant(ZoneOffset.UTC), time -> nextChange(zone, time))
+    void timesAroundZoneTransitionsMatchBruteForceSearch(ZoneId zone, int year) {
+        List<Instant> transitions = Stream.iterate(
+                        LocalDateTime.of(year, 1, 1, 0, 0).toInstant(ZoneOffset.UTC), time -> nextTransition(zone, time))
                 .skip(1)
                 .takeWhile(time -> time.atZone(zone).getYear() == year)
                 .toList();
 
-        assertThat(changes).hasSizeGreaterThan(1);
-        for (Instant change : changes) {
-            TIMES_OF_DAY.forEach((cron, matches) -> compare(cron, zone, change, firstReached(matches, zone, change)));
-            EVERY_HOUR.forEach((cron, matches) -> compare(cron, zone, change, shown(matches, zone, change)));
+        assertThat(transitions).hasSizeGreaterThan(1);
+        for (Instant transition : transitions) {
+            TIMES_OF_DAY.forEach((cron, matches) -> compare(cron, zone, transition, firstReached(matches, zone, transition)));
+            EVERY_HOUR.forEach((cron, matches) -> compare(cron, zone, transition, matchingInstants(matches, zone, transition)));
         }
     }
 
-    private static Instant nextChange(ZoneId zone, Instant after) {
-        ZoneOffsetTransition change = zone.getRules().nextTransition(after);
-        return change == null ? after.plus(Duration.ofDays(366)) : change.getInstant();
+    private static Instant nextTransition(ZoneId zone, Instant after) {
+        ZoneOffsetTransition transition = zone.getRules().nextTransition(after);
+        return transition == null ? after.plus(Duration.ofDays(366)) : transition.getInstant();
     }
 
     /** Returns the instants at which the local time matches. */
-    private static NavigableSet<Instant> shown(Predicate<LocalDateTime> matches, ZoneId zone, Instant change) {
-        return new TreeSet<>(steps(change, Duration.ofDays(9)).stream()
+    private static NavigableSet<Instant> matchingInstants(Predicate<LocalDateTime> matches, ZoneId zone, Instant transition) {
+        return new TreeSet<>(steps(transition, Duration.ofDays(9)).stream()
                 .filter(time -> matches.test(LocalDateTime.ofInstant(time, zone)))
                 .toList());
     }
 
     /** Returns the instants at which the local time first reaches or passes a matching time. */
-    private static NavigableSet<Instant> firstReached(Predicate<LocalDateTime> matches, ZoneId zone, Instant change) {
-        List<Instant> steps = steps(change, Duration.ofDays(9));
+    private static NavigableSet<Instant> firstReached(Predicate<LocalDateTime> matches, ZoneId zone, Instant transition) {
+        List<Instant> steps = steps(transition, Duration.ofDays(9));
         NavigableSet<Instant> times = new TreeSet<>();
         LocalDateTime unreached = LocalDateTime.ofInstant(steps.get(0), zone);
         for (Instant time : steps) {
@@ -106,9 +106,9 @@ class CronTimesTests {
         return times;
     }
 
-    private static void compare(String expression, ZoneId zone, Instant change, NavigableSet<Instant> expected) {
+    private static void compare(String expression, ZoneId zone, Instant transition, NavigableSet<Instant> expected) {
         Schedule.Cron cron = CronTimes.of(expression, zone, ZoneOffset.UTC);
-        for (Instant step : steps(change, Duration.ofHours(4))) {
+        for (Instant step : steps(transition, Duration.ofHours(4))) {
             for (Instant after : List.of(step.minusSeconds(1), step.minusMillis(1), step, step.plusMillis(1))) {
                 assertThat(cron.next().apply(after))
                         .as("%s after %s", expression, after)
@@ -117,8 +117,8 @@ class CronTimesTests {
         }
     }
 
-    private static List<Instant> steps(Instant change, Duration radius) {
-        return Stream.iterate(change.minus(radius), time -> time.isBefore(change.plus(radius)), time -> time.plus(STEP))
+    private static List<Instant> steps(Instant transition, Duration radius) {
+        return Stream.iterate(transition.minus(radius), time -> time.isBefore(transition.plus(radius)), time -> time.plus(STEP))
                 .toList();
     }
 
@@ -131,7 +131,7 @@ class CronTimesTests {
         "0 0 12 29 2 *, 2026-01-01T00:00:00Z, 2028-02-29T11:00:00Z, 2032-02-29T11:00:00Z",
         "0 0 * 1 7 *, 2026-07-01T20:30:00Z, 2026-07-01T21:00:00Z, 2027-06-30T22:00:00Z"
     })
-    void theNextTwoTimesInBerlinAreKnown(String expression, Instant after, Instant first, Instant second) {
+    void nextTwoTimesInBerlinAreCorrect(String expression, Instant after, Instant first, Instant second) {
         Schedule.Cron cron = CronTimes.of(expression, null, BERLIN);
 
         assertThat(cron.next().apply(after)).isEqualTo(first);
@@ -140,20 +140,20 @@ class CronTimesTests {
 
     @ParameterizedTest
     @CsvSource({"0 0 0 30 2 *", "0 0 * 30 2 *"})
-    void aDayThatNeverComesHasNoTime(String expression) {
+    void impossibleDateHasNoNextTime(String expression) {
         assertThat(CronTimes.of(expression, BERLIN, BERLIN).next().apply(Instant.EPOCH))
                 .isNull();
     }
 
     @Test
-    void theTextHasSingleSpacesAndOnlyANamedZone() {
+    void textNormalizesSpacesAndShowsOnlyExplicitZone() {
         assertThat(CronTimes.of(" 0  30 2 * * * ", BERLIN, ZoneOffset.UTC).text())
                 .isEqualTo("cron 0 30 2 * * * in Europe/Berlin");
         assertThat(CronTimes.of("0 30 2 * * *", null, BERLIN).text()).isEqualTo("cron 0 30 2 * * *");
     }
 
     @Test
-    void anIncompleteExpressionIsRefused() {
+    void incompleteExpressionIsRejected() {
         assertThatIllegalArgumentException().isThrownBy(() -> CronTimes.of("0 30", null, BERLIN));
     }
 }

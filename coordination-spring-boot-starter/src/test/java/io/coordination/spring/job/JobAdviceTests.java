@@ -54,7 +54,7 @@ class JobAdviceTests {
     private final Runs runs = instances.runs;
     private final JobInstance instance = instances.start(
             "H2",
-            List.of(JobInstances.Complete.class, Advice.class, Jobs.class, Publishers.class),
+            List.of(JobInstances.FullAutoConfiguration.class, Advice.class, Jobs.class, Publishers.class),
             "spring.task.execution.mode=force",
             "coordination.operations.concurrency=8");
 
@@ -132,20 +132,20 @@ class JobAdviceTests {
         @Daily("retried")
         @Retryable(delay = 1)
         public void retried() {
-            failAtFirst(recorder.record("retried"));
+            failOnFirstCall(recorder.record("retried"));
         }
 
         @Async
         @Daily("asyncRetried")
         @Retryable(delay = 1)
         public void asyncRetried() {
-            failAtFirst(recorder.record("asyncRetried"));
+            failOnFirstCall(recorder.record("asyncRetried"));
         }
 
         @Daily("retriedOperation")
         @AtomicOperation(name = "retriedOperation", retries = 2, retryBackoff = "1ms")
         public void retriedOperation() {
-            failAtFirst(recorder.record("retriedOperation"));
+            failOnFirstCall(recorder.record("retriedOperation"));
         }
 
         @Scheduled(cron = NEVER)
@@ -154,7 +154,7 @@ class JobAdviceTests {
         public void transactional() {
             int run = recorder.record("transactional");
             jdbc.update("insert into booked_by_job values (?)", run);
-            failAtFirst(run);
+            failOnFirstCall(run);
         }
 
         @Scheduled(fixedRate = 100)
@@ -211,7 +211,7 @@ class JobAdviceTests {
         @Daily("retriedMono")
         @Retryable(delay = 1)
         public Mono<Integer> retriedMono() {
-            return record("retriedMono").doOnNext(JobAdviceTests::failAtFirst);
+            return record("retriedMono").doOnNext(JobAdviceTests::failOnFirstCall);
         }
 
         @Scheduled(fixedRate = 100)
@@ -233,7 +233,7 @@ class JobAdviceTests {
         }
     }
 
-    private static void failAtFirst(int call) {
+    private static void failOnFirstCall(int call) {
         if (call == 1) {
             throw new IllegalStateException("The first call fails.");
         }
@@ -241,7 +241,7 @@ class JobAdviceTests {
 
     @ParameterizedTest
     @ValueSource(strings = {"async", "operation", "mono", "flux", "decoratedMono", "deferredMono", "monoOperation"})
-    void aRunKnowsItsTickAndLastsUntilItsWorkEnds(String job) {
+    void runHasTickAndLastsUntilWorkCompletes(String job) {
         JobTick tick = runs.await(job, 1).get(0).tick();
         runs.awaitMore("monoAtARate", 1);
         JobRun running = instance.status(job).running();
@@ -255,7 +255,7 @@ class JobAdviceTests {
 
     @ParameterizedTest
     @ValueSource(strings = {"retried", "asyncRetried", "retriedOperation", "retriedMono"})
-    void theAttemptsOfARetryAreOneRun(String job) {
+    void retryAttemptsCountAsOneRun(String job) {
         List<Runs.Run> attempts = runs.await(job, 2);
         List<JobRun> history = instance.awaitHistory(job, 1);
         assertThat(history).extracting(JobRun::outcome).containsExactly(JobRun.Outcome.SUCCEEDED);
@@ -265,7 +265,7 @@ class JobAdviceTests {
     }
 
     @Test
-    void aRollbackKeepsTheRecordOfTheRun() {
+    void runIsRecordedDespiteTransactionRollback() {
         JdbcTemplate jdbc = instance.bean(JdbcTemplate.class);
         jdbc.execute("create table booked_by_job (run int)");
         assertThat(instance.runNow("transactional").outcome()).isEqualTo(JobRun.Outcome.FAILED);
@@ -276,7 +276,7 @@ class JobAdviceTests {
 
     @ParameterizedTest
     @ValueSource(strings = {"switched", "switchedAsync"})
-    void aJobGoesOnAfterOuterAdviceHasSkippedIt(String job) {
+    void jobContinuesAfterOuterAdviceSkippedIt(String job) {
         List<JobRun> history = instance.awaitHistory(job, 2);
         assertThat(runs.ticks(job))
                 .containsAll(history.stream().map(run -> run.tick().time()).toList());
@@ -284,13 +284,13 @@ class JobAdviceTests {
 
     @ParameterizedTest
     @ValueSource(strings = {"monoAtARate", "fluxWithADelay"})
-    void eachTickSubscribesAnew(String job) {
+    void eachTickResubscribes(String job) {
         assertThat(instance.awaitHistory(job, 3)).extracting(JobRun::outcome).containsOnly(JobRun.Outcome.SUCCEEDED);
         assertThat(runs.ticks(job)).doesNotHaveDuplicates();
     }
 
     @Test
-    void aSubscriptionOfTheApplicationIsNoTick() {
+    void subscriptionByApplicationIsNotATick() {
         JobRun run = instance.runNow("subscribed");
         assertThat(instance.bean(Publishers.class).subscribed().block(Duration.ofMinutes(1)))
                 .isEqualTo(2);

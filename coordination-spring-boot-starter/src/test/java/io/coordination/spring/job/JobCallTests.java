@@ -124,7 +124,7 @@ class JobCallTests {
     }
 
     @Test
-    void aDirectCallIsNoTick() {
+    void directCallIsNotATick() {
         bean.direct();
         bean.direct();
         assertThat(runs.of("direct")).extracting(Runs.Run::tick).containsExactly(null, null);
@@ -133,7 +133,7 @@ class JobCallTests {
     }
 
     @Test
-    void duringARunADirectCallIsSkippedAndRequestsShareTheNextRun() throws Exception {
+    void runningJobSkipsDirectCallsAndCoalescesRequests() throws Exception {
         instance.jobs().runNow("running");
         runs.await("running", 1);
         bean.running();
@@ -152,7 +152,7 @@ class JobCallTests {
     }
 
     @Test
-    void aJobThatCallsItselfAndAnotherJobIsOneRun() {
+    void nestedJobCallsCountAsOneRun() {
         JobRun run = instance.runNow("outer");
         assertThat(run.outcome()).isEqualTo(JobRun.Outcome.SUCCEEDED);
         assertThat(runs.of("outer")).last().extracting(Runs.Run::tick).isEqualTo(run.tick());
@@ -171,14 +171,14 @@ class JobCallTests {
     }
 
     @Test
-    void aRequestForAnUnknownJobIsRefused() {
+    void requestForUnknownJobIsRejected() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> instance.jobs().runNow("billing"))
                 .withMessageContaining("billing");
     }
 
     @Test
-    void exceptionsReachTheErrorHandlerAndTheHistory() {
+    void exceptionsReachErrorHandlerAndHistory() {
         for (Class<?> type : List.of(IllegalStateException.class, IOException.class, AssertionError.class)) {
             assertThat(instance.status("flaky").keepsFailing()).isFalse();
             assertThat(instance.runNow("flaky"))
@@ -197,7 +197,7 @@ class JobCallTests {
     }
 
     @Test
-    void theHistoryHasTheLast20RunsAndAnExceptionIsNotRetried() {
+    void historyKeepsLast20RunsWithoutRetryingFailures() {
         runs.await("frequent", 25);
         List<JobRun> history = instance.history("frequent");
         assertThat(history).hasSize(20).allMatch(run -> run.tick().attempt() == 1);
@@ -207,7 +207,7 @@ class JobCallTests {
     }
 
     @Test
-    void aMinimumHoldSkipsTicksAndRequests() {
+    void minimumHoldSkipsTicksAndRequests() {
         instance.awaitHistory("held", 2);
         assertThat(instance.runNow("held").outcome()).isEqualTo(JobRun.Outcome.SKIPPED);
         assertThat(instance.history("held"))
@@ -217,7 +217,7 @@ class JobCallTests {
     }
 
     @Test
-    void aBusyLockSkipsACronTickAndDelaysAPeriod() throws InterruptedException {
+    void busyLockSkipsCronTickButDelaysFixedRate() throws InterruptedException {
         DistributedLockManager locks = instance.bean(DistributedLockManager.class);
         Lease rate = locks.acquire(Resource.named("busyRate"));
         Lease cron = locks.acquire(Resource.named("busyCron"));
@@ -240,7 +240,7 @@ class JobCallTests {
     }
 
     @Test
-    void cronTicksDuringALongRunAreSkippedUnlessTheyAreMadeUp() {
+    void cronTicksDuringLongRunAreSkippedWithoutCatchUp() {
         List<String> jobs = List.of("long", "longWithCatchUp");
         for (String job : jobs) {
             runs.await(job, 1);

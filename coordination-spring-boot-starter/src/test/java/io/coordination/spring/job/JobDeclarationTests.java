@@ -46,7 +46,7 @@ class JobDeclarationTests {
     private final Runs runs = instances.runs;
     private final JobInstance instance = instances.start(
             "LOCAL",
-            List.of(Schedules.class, Heir.class, Exporter.class, Billing.class, Beans.class),
+            List.of(Schedules.class, Child.class, Exporter.class, Billing.class, Beans.class),
             "spring.aop.proxy-target-class=false",
             "report.name=report",
             "report.cron=0 30 2 29 2 *",
@@ -128,7 +128,7 @@ class JobDeclarationTests {
         public void overridden() {}
     }
 
-    static class Heir extends Parent {
+    static class Child extends Parent {
 
         @Override
         @Scheduled(fixedRateString = "1d")
@@ -280,25 +280,25 @@ class JobDeclarationTests {
 
     @ParameterizedTest
     @ValueSource(strings = {"composed", "inherited", "overridden", "onInterface", "onClass"})
-    void theAnnotationsMayBeComposedOrInherited(String job) {
+    void annotationsMayBeComposedOrInherited(String job) {
         assertThat(AopUtils.isJdkDynamicProxy(instance.bean(Export.class))).isTrue();
         assertRanOnceAsJob(job, job);
     }
 
     @Test
-    void aJobWithoutANameHasTheNameOfItsLock() {
+    void unnamedJobUsesLockName() {
         assertRanOnceAsJob("Schedules.unnamed", "unnamed");
     }
 
     @Test
-    void placeholdersGiveNameCronAndZone() {
+    void placeholdersResolveNameCronAndZone() {
         JobStatus report = instance.status("report");
         assertThat(report.schedules()).containsExactly("cron 0 30 2 29 2 * in Asia/Tokyo");
         assertThat(report.nextRun()).asString().endsWith("-02-28T17:30:00Z");
     }
 
     @Test
-    void anInstanceTakesNoTickDuringItsInitialDelay() {
+    void noTickRunsDuringInitialDelay() {
         runs.await("composed", 1);
         JobStatus delayed = instance.status("delayed");
         assertThat(delayed.schedules()).containsExactly("fixedDelay PT2H");
@@ -308,20 +308,20 @@ class JobDeclarationTests {
     }
 
     @Test
-    void aDisabledScheduleIsNoJob() {
+    void disabledScheduleIsNotAJob() {
         assertThat(instance.jobs().names()).isSorted().doesNotContain("disabled");
         assertThat(instance.jobs().status("disabled")).isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"oneTime", "atEachStart", "inTurn", "unlocked", "registered"})
-    void otherScheduledCallsAreNoTicks(String task) {
+    void otherScheduledCallsAreNotTicks(String task) {
         assertThat(runs.await(task, 1).get(0).tick()).isNull();
         assertThat(instance.jobs().names()).doesNotContain(task);
     }
 
     @Test
-    void aKeyFromTheBeanMakesOneJobForEachBean() {
+    void keyFromBeanCreatesOneJobPerBean() {
         instance.context().getBean("newTenant", "east");
         instance.context().getBean("newTenant", "west");
         for (String tenant : List.of("north", "south", "east", "west")) {
@@ -330,7 +330,7 @@ class JobDeclarationTests {
     }
 
     @Test
-    void methodsThatShareALockTakeTurnsInEachTick() {
+    void methodsSharingALockBothRunInEachTick() {
         eventually(() -> assertThat(runs.ticks("bill").stream().filter(runs.ticks("remind")::contains))
                 .hasSizeGreaterThanOrEqualTo(2));
         for (String job : List.of("billing (Billing.bill)", "billing (Billing.remind)")) {
@@ -341,7 +341,7 @@ class JobDeclarationTests {
     }
 
     @Test
-    void aLazyBeanHasItsJobOnceItIsCreated() {
+    void lazyBeanRegistersJobWhenCreated() {
         List<String> announced = new CopyOnWriteArrayList<>();
         instance.jobs().onJob(announced::add);
         assertThat(announced).contains("composed").doesNotContain("late");
@@ -351,7 +351,7 @@ class JobDeclarationTests {
     }
 
     @Test
-    void aRefreshedBeanTakesOverTheJob() {
+    void refreshedBeanTakesOverJob() {
         String first = instance.bean(Replaceable.class).toString();
         runs.await(first, 1);
         instance.context().getBeanFactory().destroyScopedBean("replaceable");
@@ -366,7 +366,7 @@ class JobDeclarationTests {
     }
 
     @Test
-    void theEndpointOfScheduledTasksShowsTheLastAndTheNextRun() {
+    void scheduledTasksEndpointShowsLastAndNextRun() {
         var endpoint = new ScheduledTasksEndpoint(List.of(instance.bean(ScheduledTaskHolder.class)));
         instance.awaitHistory("composed", 1);
         assertThat(endpoint.scheduledTasks().getFixedRate())

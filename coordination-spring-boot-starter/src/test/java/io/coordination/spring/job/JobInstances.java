@@ -145,5 +145,5 @@ final class JobInstances implements AutoCloseable {
     /** Enables all auto-configuration for an instance, as in a real application. */
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration
-    static class Complete {}
+    static class FullAutoConfiguration {}
 }

@@ -30,7 +30,7 @@ class JobLifecycleTests {
 
     @EnableAsync
     @ImportAutoConfiguration(TaskExecutionAutoConfiguration.class)
-    static class UnderWay extends Recording {
+    static class InProgressJobs extends Recording {
 
         @Scheduled(fixedRateString = "1d")
         @SchedulerLock(name = "succeeding", retriesAfterCrash = 1)
@@ -48,16 +48,16 @@ class JobLifecycleTests {
         @Scheduled(fixedRateString = "1d")
         @SchedulerLock(name = "retried", retriesAfterCrash = 1)
         public void retried() throws Exception {
-            failAtFirst("retried");
+            failOnFirstCall("retried");
         }
 
         @Scheduled(fixedRateString = "1d")
         @SchedulerLock(name = "lost")
         public void lost() throws Exception {
-            failAtFirst("lost");
+            failOnFirstCall("lost");
         }
 
-        private void failAtFirst(String job) throws Exception {
+        private void failOnFirstCall(String job) throws Exception {
             recorder.recordAndWait(job);
             if (runs.of(job).size() == 1) {
                 throw new IllegalStateException("A resource of the job is closed.");
@@ -89,13 +89,13 @@ class JobLifecycleTests {
 
     @ParameterizedTest
     @ValueSource(strings = {"POSTGRESQL", "REDIS"})
-    void aShutdownStoresTheOutcomesAndAFailureCountsAsACrash(String store) {
+    void shutdownStoresOutcomesAndTreatsFailureAsCrash(String store) {
         JobInstance first = instances.start(
-                store, List.of(UnderWay.class, ReleaseAtShutdown.class), "spring.task.execution.mode=force");
+                store, List.of(InProgressJobs.class, ReleaseAtShutdown.class), "spring.task.execution.mode=force");
         List.of("succeeding", "async", "retried", "lost").forEach(job -> runs.await(job, 1));
         first.context().close();
 
-        JobInstance second = instances.start(store, List.of(UnderWay.class));
+        JobInstance second = instances.start(store, List.of(InProgressJobs.class));
         Instant tick = runs.ticks("retried").get(0);
         assertThat(second.awaitHistory("retried", 2))
                 .extracting(JobRun::tick, JobRun::instance, JobRun::outcome)
@@ -129,7 +129,7 @@ class JobLifecycleTests {
     }
 
     @Test
-    void aPausedOrStoppedInstanceLeavesItsTicksToAnotherUntilItStartsAgain() {
+    void otherInstanceRunsTicksWhileOneIsPausedOrStopped() {
         JobInstance first = instances.start("H2", List.of(Frequent.class));
         JobInstance second = instances.start("H2", List.of(Frequent.class));
         first.context().pause();
@@ -145,7 +145,7 @@ class JobLifecycleTests {
         assertThat(runs.ticks("frequent")).doesNotHaveDuplicates();
     }
 
-    static class Led extends Recording {
+    static class LeaderOnlyJob extends Recording {
 
         @Scheduled(fixedRate = 50)
         @SchedulerLock(name = "led")
@@ -156,8 +156,8 @@ class JobLifecycleTests {
     }
 
     @Test
-    void onlyTheLeaderTakesTheTicksOfItsJob() {
-        List<Class<?>> beans = List.of(JobInstances.Complete.class, Led.class);
+    void onlyLeaderRunsLeaderOnlyJob() {
+        List<Class<?>> beans = List.of(JobInstances.FullAutoConfiguration.class, LeaderOnlyJob.class);
         JobInstance leader = instances.start("H2", beans, "coordination.election.groups.jobs.priority=0");
         runs.await("led", 1);
         JobInstance follower = instances.start("H2", beans, "coordination.election.groups.jobs.priority=0");
@@ -179,7 +179,7 @@ class JobLifecycleTests {
     }
 
     @Test
-    void aRunThatExceedsItsMaximumHoldCountsAsCrashed() {
+    void runExceedingMaximumHoldCountsAsCrashed() {
         instances.start("H2", List.of(Hanging.class));
         JobTick tick = runs.await("hanging", 1).get(0).tick();
         JobInstance second = instances.start("H2", List.of(Hanging.class));

@@ -72,7 +72,7 @@ class JobOutageTests {
 
     @ParameterizedTest
     @ValueSource(strings = {"POSTGRESQL", "REDIS"})
-    void eachJobFollowsItsChoiceDuringAnOutageAndGoesOnAfterIt(String store, CapturedOutput output) {
+    void jobsFollowOutagePolicyAndResumeAfterwards(String store, CapturedOutput output) {
         Wire wire;
         String address;
         if (store.equals("REDIS")) {
@@ -124,10 +124,10 @@ class JobOutageTests {
 
     @Test
     @SuppressWarnings("try") // The connection is only held, not used
-    void jobsGoOnWhileThePoolIsFull() throws SQLException {
+    void jobsRunWhilePoolIsExhausted() throws SQLException {
         JobInstance instance =
                 instances.start("POSTGRESQL", List.of(Frequent.class), "spring.datasource.hikari.maximum-pool-size=1");
-        try (Connection only = instance.bean(DataSource.class).getConnection()) {
+        try (Connection onlyConnection = instance.bean(DataSource.class).getConnection()) {
             runs.awaitMore("frequent", 3);
             assertThat(instance.history("frequent")).isNotEmpty();
         }

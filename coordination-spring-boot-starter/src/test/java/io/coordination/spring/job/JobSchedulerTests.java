@@ -86,13 +86,13 @@ class JobSchedulerTests {
     }
 
     @Test
-    void aJobRunsOnTheSchedulerThatItNames() {
+    void jobRunsOnNamedScheduler() {
         JobInstance instance = instances.start("LOCAL", List.of(TwoSchedulers.class, Jobs.class, Reports.class));
         assertRunsOn("usual", "taskScheduler-", instance);
         List.of("delay", "cron", "mono").forEach(job -> assertRunsOn(job, "reports-", instance));
     }
 
-    static class OwnExecutor implements SchedulingConfigurer, DisposableBean {
+    static class CustomExecutorConfigurer implements SchedulingConfigurer, DisposableBean {
 
         private final ScheduledExecutorService executor =
                 Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "own"));
@@ -109,9 +109,9 @@ class JobSchedulerTests {
     }
 
     @Test
-    void aJobRunsOnTheExecutorOfAConfigurerAlsoWithLazyInitialization() {
+    void jobUsesConfigurerExecutorWithLazyInitialization() {
         JobInstance instance = instances.start(
-                "LOCAL", List.of(OwnExecutor.class, Jobs.class), "spring.main.lazy-initialization=true");
+                "LOCAL", List.of(CustomExecutorConfigurer.class, Jobs.class), "spring.main.lazy-initialization=true");
         assertRunsOn("usual", "own", instance);
     }
 
@@ -143,7 +143,7 @@ class JobSchedulerTests {
     }
 
     @Test
-    void aRestartDaysLaterMakesUpTheLatestTicksOldestFirst() {
+    void restartCatchesUpLatestTicksOldestFirst() {
         JobInstance before = instances.start(
                 "H2", List.of(Nightly.class), "clock.date=2131-03-15T12:00:00Z", "changed.cron=0 0 4 * * *");
         assertThat(runs.await("march", 1).get(0).tick().time()).asString().startsWith("2131-03-15T12:");

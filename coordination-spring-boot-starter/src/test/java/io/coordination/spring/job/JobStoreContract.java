@@ -63,13 +63,13 @@ public abstract class JobStoreContract {
     }
 
     @Test
-    void anUnknownJobHasNoRowAndNoHistory() {
+    void unknownJobHasNoRowOrHistory() {
         assertThat(rows(job)).isEmpty();
         assertThat(store.histories(List.of(job))).isEmpty();
     }
 
     @Test
-    void aReadHasTheTimeWithAndWithoutRows() {
+    void readReturnsTimeWithOrWithoutRows() {
         Instant before = store.read(List.of(job)).now();
         write(0, "first", "");
         Instant after = store.read(List.of(job)).now();
@@ -79,7 +79,7 @@ public abstract class JobStoreContract {
     }
 
     @Test
-    void anotherInstanceReadsAWrittenRow() {
+    void anotherInstanceReadsWrittenRow() {
         Row row = new Row(1_800_000_000_123L, "job 0 0\ncursor 'a' \"b\" \\ %s ? \n");
         assertThat(store.replace(List.of(new Change(job, 0, row, "a run \n")))).containsExactly(job);
         JobStore other = store();
@@ -90,7 +90,7 @@ public abstract class JobStoreContract {
     }
 
     @Test
-    void aChangeWithAnotherVersionWritesNothing() {
+    void changeWithWrongVersionWritesNothing() {
         assertThat(write(1, "before the first", "lost\n")).isFalse();
         assertThat(rows(job)).isEmpty();
         write(0, "first", "1\n");
@@ -105,14 +105,14 @@ public abstract class JobStoreContract {
     }
 
     @Test
-    void aChangeThatKeepsTheStateIsWrittenOnce() {
+    void changeWithSameStateIsWrittenOnce() {
         write(0, "running", "");
         assertThat(write(1, "running", "")).isTrue();
         assertThat(write(1, "running", "")).isFalse();
     }
 
     @Test
-    void theLatestLineComesFirstAndAnEmptyOneKeepsTheHistory() {
+    void historyIsPrependedAndUnchangedByEmptyLine() {
         write(0, "state", "");
         assertThat(history(job)).isEmpty();
         write(1, "state", "old\n");
@@ -122,18 +122,18 @@ public abstract class JobStoreContract {
     }
 
     @Test
-    void aHistoryLosesItsOldestCharacters() {
-        String all = "";
+    void historyIsTruncatedAtOldestEnd() {
+        String fullHistory = "";
         for (int version = 0; version < 6; version++) {
             String line = Integer.toString(version).repeat(1_200) + "\n";
             write(version, "state", line);
-            all = line + all;
+            fullHistory = line + fullHistory;
         }
-        assertThat(history(job)).isEqualTo(all.substring(0, JobStore.HISTORY_LENGTH));
+        assertThat(history(job)).isEqualTo(fullHistory.substring(0, JobStore.HISTORY_LENGTH));
     }
 
     @Test
-    void aBatchWritesTheChangesWhoseVersionsMatch() {
+    void batchWritesOnlyChangesWithMatchingVersion() {
         List<String> names = jobs(5);
         store.replace(names.subList(0, 3).stream()
                 .map(name -> change(name, 0, "old", ""))
@@ -155,7 +155,7 @@ public abstract class JobStoreContract {
     }
 
     @Test
-    void aThousandJobsAreWrittenAndReadInOneCall() {
+    void thousandJobsAreWrittenAndReadInOneCall() {
         List<String> names = jobs(1_000);
         List<Change> first =
                 names.stream().map(name -> change(name, 0, name, name)).toList();
@@ -193,7 +193,7 @@ public abstract class JobStoreContract {
                         "🎫".repeat(300),
                         "x" + "🎫".repeat(300))
                 .stream()
-                .map(end -> job + end)
+                .map(suffix -> job + suffix)
                 .toList();
         List<Change> changes = IntStream.range(0, names.size())
                 .mapToObj(number -> change(names.get(number), 0, "state " + number, number + "\n"))
@@ -204,13 +204,13 @@ public abstract class JobStoreContract {
     }
 
     @Test
-    void oneOfManyThreadsWinsEachVersionAlsoTheFirst() throws Exception {
+    void exactlyOneThreadWinsEachVersion() throws Exception {
         List<JobStore> instances = List.of(store, store(), store());
         for (String name : jobs(5)) {
             String expectedHistory = "";
             for (int round = 0; round < 3; round++) {
                 long version = round;
-                List<Set<String>> results = together(
+                List<Set<String>> results = runConcurrently(
                         instances,
                         (instance, thread) ->
                                 instance.replace(List.of(change(name, version, "by " + thread, thread + "\n"))));
@@ -229,7 +229,7 @@ public abstract class JobStoreContract {
         List<String> names = jobs(20);
         for (int round = 0; round < 3; round++) {
             long version = round;
-            List<Set<String>> results = together(instances, (instance, thread) -> {
+            List<Set<String>> results = runConcurrently(instances, (instance, thread) -> {
                 List<String> shuffled = new ArrayList<>(names);
                 Collections.shuffle(shuffled, new Random(thread));
                 return instance.replace(shuffled.stream()
@@ -246,7 +246,7 @@ public abstract class JobStoreContract {
     }
 
     /** Runs the call on several threads per instance. Returns the results, indexed by thread number. */
-    private static List<Set<String>> together(List<JobStore> instances, BiFunction<JobStore, Integer, Set<String>> call)
+    private static List<Set<String>> runConcurrently(List<JobStore> instances, BiFunction<JobStore, Integer, Set<String>> call)
             throws Exception {
         CyclicBarrier start = new CyclicBarrier(THREADS);
         List<Callable<Set<String>>> calls = new ArrayList<>();

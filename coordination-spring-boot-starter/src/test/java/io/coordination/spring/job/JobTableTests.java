@@ -74,7 +74,7 @@ class JobTableTests {
     }
 
     @Test
-    void withoutTheTableEachInstanceSchedulesAloneAndWarnsOnce(CapturedOutput output) {
+    void missingTableCausesLocalSchedulingAndOneWarning(CapturedOutput output) {
         create(LockTable.SCRIPT);
         start(Jobs.class, "sa", "coordination.jdbc.initialize-schema=never");
         JobInstance second = start(Jobs.class, "sa", "coordination.jdbc.initialize-schema=never");
@@ -93,11 +93,11 @@ class JobTableTests {
 
     @ParameterizedTest
     @ValueSource(strings = {"delete", "select"})
-    void jobsRunAlsoIfTheUserLacksRightsOnTheTable(String onlyRight) {
+    void jobsRunWithoutPrivilegesOnTable(String onlyPrivilege) {
         create(LockTable.SCRIPT);
         create(JobTable.SCRIPT);
         jdbc.execute("create user shop password ''");
-        jdbc.execute("grant all on coordination_lock to shop; grant " + onlyRight + " on coordination_job to shop");
+        jdbc.execute("grant all on coordination_lock to shop; grant " + onlyPrivilege + " on coordination_job to shop");
         JobInstance instance = start(Jobs.class, "shop", "coordination.jdbc.initialize-schema=never");
 
         runs.await("frequent", 3);
@@ -112,7 +112,7 @@ class JobTableTests {
     }
 
     @Test
-    void aReadOfHistoriesCanBeTheFirstToMissTheTable() {
+    void historyReadDetectsMissingTable() {
         JobStore store = store(new VirtualTime());
 
         assertThat(store.histories(List.of("invoices"))).isEmpty();
@@ -120,7 +120,7 @@ class JobTableTests {
     }
 
     @Test
-    void aMissingTableIsLookedForEachMinute() {
+    void missingTableIsRecheckedEveryMinute() {
         VirtualTime time = new VirtualTime();
         JobStore store = store(time);
         List<String> job = List.of("invoices");
@@ -137,7 +137,7 @@ class JobTableTests {
     }
 
     @Test
-    void aPropertyNamesTheTableAndJobsGoOnIfItIsDropped() {
+    void jobsUseConfiguredTableAndSurviveItsRemoval() {
         JobInstance instance = start(Jobs.class, "sa", "coordination.jdbc.job-table=shop_jobs");
         instance.awaitHistory("held", 1);
         instance.awaitHistory("frequent", 1);
@@ -174,7 +174,7 @@ class JobTableTests {
     }
 
     @Test
-    void anApplicationWithoutJobsKeepsItsSchedulerAndGetsNoTableOrThread() {
+    void applicationWithoutJobsGetsNoTableOrThread() {
         Set<Thread> before = Thread.getAllStackTraces().keySet();
         JobInstance instance = start(NoJobs.class, "sa", "spring.aop.proxy-target-class=true");
         runs.await("inTurn", 2);

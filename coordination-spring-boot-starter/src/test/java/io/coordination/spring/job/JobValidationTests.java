@@ -21,7 +21,7 @@ class JobValidationTests {
     @AutoClose
     private final JobInstances instances = new JobInstances();
 
-    static class Wrong {
+    static class InvalidJobs {
 
         @Scheduled(cron = Recording.NEVER)
         @SchedulerLock(retriesAfterCrash = 101)
@@ -44,8 +44,8 @@ class JobValidationTests {
     }
 
     @Test
-    void theStartNamesEachWrongMethod() {
-        assertThatThrownBy(() -> instances.start("LOCAL", List.of(Wrong.class)))
+    void startupFailureNamesEachInvalidMethod() {
+        assertThatThrownBy(() -> instances.start("LOCAL", List.of(InvalidJobs.class)))
                 .isInstanceOf(InvalidAnnotationException.class)
                 .hasMessageContainingAll(
                         "manyRetries(): retriesAfterCrash must be from 0 to 100, but was 101.",
@@ -67,7 +67,7 @@ class JobValidationTests {
     }
 
     @Test
-    void aJobWhoseKeyIsNullFailsTheStart() {
+    void nullJobKeyFailsStartup() {
         assertThatThrownBy(() -> instances.start("LOCAL", List.of(WithoutTenant.class)))
                 .hasMessageContainingAll("bill", "target.tenant");
     }
@@ -88,7 +88,7 @@ class JobValidationTests {
     }
 
     @Test
-    void theStartWarnsOfArgumentsThatShareAMinimumHold(CapturedOutput output) {
+    void startupWarnsOfArgumentsSharingMinimumHold(CapturedOutput output) {
         instances.start("LOCAL", List.of(Tenants.class));
         assertThat(output.getAll().lines().filter(line -> line.contains("add a key to the annotation")))
                 .singleElement(InstanceOfAssertFactories.STRING)

@@ -69,10 +69,10 @@ class OncePerTickTests {
     @ParameterizedTest
     @StoreSource({"H2", "POSTGRESQL", "MARIADB", "MYSQL", "REDIS"})
     void eachTickRunsOnceWhileInstancesStartAndStop(String store) {
-        List<JobInstance> all = Stream.of("-5m", "0s", "5m")
+        List<JobInstance> started = Stream.of("-5m", "0s", "5m")
                 .map(skew -> instances.start(store, List.of(Jobs.class), "clock.skew=" + skew))
                 .toList();
-        JobInstance last = all.get(2);
+        JobInstance last = started.get(2);
         runs.awaitMore("cron", 2);
 
         assertThat(runs.await("slow", 1)).as("runs never overlap").hasSize(1);
@@ -80,7 +80,7 @@ class OncePerTickTests {
                 .extracting(JobRun::instance, JobRun::outcome)
                 .containsExactly(runs.of("slow").get(0).instance(), JobRun.Outcome.RUNNING);
         runs.release("slow");
-        all.subList(0, 2).forEach(instance -> instance.context().close());
+        started.subList(0, 2).forEach(instance -> instance.context().close());
         Stream.of("rate", "delay", "slow").forEach(job -> runs.awaitMore(job, 2));
 
         assertThat(runs.of("daily")).as("one run for each schedule").hasSize(2);
@@ -96,9 +96,9 @@ class OncePerTickTests {
         }
         List<JobRun> history = last.history("delay");
         for (int i = 1; i < history.size(); i++) {
-            JobRun before = history.get(i - 1);
+            JobRun previous = history.get(i - 1);
             assertThat(history.get(i).tick().time())
-                    .isAfterOrEqualTo(before.startedAt().plus(before.duration()).plus(PERIOD));
+                    .isAfterOrEqualTo(previous.startedAt().plus(previous.duration()).plus(PERIOD));
         }
         assertThat(last.history("cron")).isNotEmpty().allSatisfy(stored -> {
             assertThat(stored.outcome()).isEqualTo(JobRun.Outcome.SUCCEEDED);

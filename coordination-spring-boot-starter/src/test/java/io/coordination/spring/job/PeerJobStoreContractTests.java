@@ -27,9 +27,9 @@ class PeerJobStoreContractTests extends JobStoreContract {
     private final Scheduler scheduler = new SystemScheduler(time);
 
     /** A slowed clock, so that a JVM pause does not cause a call to time out. */
-    private final TimeSource slow = () -> new Moment(time.nanos() / 4, time.micros());
+    private final TimeSource slowTime = () -> new Moment(time.nanos() / 4, time.micros());
 
-    private final Scheduler slowScheduler = new SystemScheduler(slow);
+    private final Scheduler slowScheduler = new SystemScheduler(slowTime);
     private final List<PeerChannel> channels = new ArrayList<>();
     private final List<JobStore> stores = new ArrayList<>();
     private int opened;
@@ -45,7 +45,7 @@ class PeerJobStoreContractTests extends JobStoreContract {
                     .maxClockDifference(group.maxClockDifference())
                     .build();
             channels.add(channel);
-            stores.add(new PeerJobStore(id, group, channel, () -> true, slow, slowScheduler));
+            stores.add(new PeerJobStore(id, group, channel, () -> true, slowTime, slowScheduler));
         }
         // A voter dials the voters with later names, which must already be listening
         List.of(2, 1, 0).forEach(index -> channels.get(index).start());

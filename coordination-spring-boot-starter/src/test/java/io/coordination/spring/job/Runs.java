@@ -24,16 +24,16 @@ final class Runs {
     /** The exceptions that have reached the error handler of a scheduler. */
     final List<Throwable> errors = new CopyOnWriteArrayList<>();
 
-    private final Queue<Run> all = new ConcurrentLinkedQueue<>();
+    private final Queue<Run> recorded = new ConcurrentLinkedQueue<>();
     private final Map<String, CompletableFuture<Boolean>> gates = new ConcurrentHashMap<>();
-    private volatile boolean isOver;
+    private volatile boolean isAllReleased;
 
     void add(Run run) {
-        all.add(run);
+        recorded.add(run);
     }
 
     List<Run> of(String job) {
-        return all.stream().filter(run -> run.job().equals(job)).toList();
+        return recorded.stream().filter(run -> run.job().equals(job)).toList();
     }
 
     /** Returns the times of the ticks, in the order of the runs. */
@@ -57,7 +57,7 @@ final class Runs {
     /** Returns a future that completes when the test releases the job or ends. */
     CompletableFuture<Boolean> released(String job) {
         CompletableFuture<Boolean> gate = gates.computeIfAbsent(job, name -> new CompletableFuture<>());
-        if (isOver) {
+        if (isAllReleased) {
             gate.complete(true);
         }
         return gate;
@@ -68,7 +68,7 @@ final class Runs {
     }
 
     void releaseAll() {
-        isOver = true;
+        isAllReleased = true;
         gates.keySet().forEach(this::release);
     }
 }

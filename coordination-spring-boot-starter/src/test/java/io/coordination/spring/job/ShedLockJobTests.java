@@ -42,7 +42,7 @@ class ShedLockJobTests {
 
         @Bean
         LockProvider other() {
-            return times -> Optional.of(() -> {});
+            return configuration -> Optional.of(() -> {});
         }
     }
 
@@ -98,7 +98,7 @@ class ShedLockJobTests {
     }
 
     @Test
-    void methodsThatUseTheAdapterAreJobs() {
+    void methodsUsingAdapterAreJobs() {
         List<Class<?>> beans = List.of(TwoProviders.class, Jobs.class);
         instances.start("H2", beans, "job.name=rate");
         JobInstance second = instances.start("H2", beans, "job.name=rate");
@@ -146,7 +146,7 @@ class ShedLockJobTests {
     }
 
     @Test
-    void aMethodKeepsItsLockIfShedLockWrapsTheScheduler() {
+    void methodKeepsLockWhenShedLockWrapsScheduler() {
         instances.start("LOCAL", List.of(AroundTheScheduler.class, Checked.class));
         runs.await("called", 2);
         assertThat(runs.of("locked")).isNotEmpty();

@@ -50,20 +50,20 @@ public final class FakeSynchronizer implements CrossInstanceSynchronizer {
     }
 
     /** Delivers the payload to all subscribers of the topic. An exception from a subscriber is propagated. */
-    public void give(String topic, Object payload) throws Exception {
-        give(new MessageId(SELF, ++published), topic, payload);
+    public void deliver(String topic, Object payload) throws Exception {
+        deliver(new MessageId(SELF, ++published), topic, payload);
     }
 
-    public void give(MessageId id, String topic, Object payload) throws Exception {
+    public void deliver(MessageId id, String topic, Object payload) throws Exception {
         byte[] bytes = codec.write(payload);
         for (Subscriber<?> subscriber : subscribers) {
             if (subscriber.topic().equals(topic)) {
-                give(id, subscriber, bytes);
+                deliver(id, subscriber, bytes);
             }
         }
     }
 
-    private <T> void give(MessageId id, Subscriber<T> subscriber, byte[] bytes) throws Exception {
+    private <T> void deliver(MessageId id, Subscriber<T> subscriber, byte[] bytes) throws Exception {
         @SuppressWarnings("unchecked")
         T payload = (T) codec.read(bytes, subscriber.type());
         VectorClock clock = VectorClock.of(Map.of(id.sender().toString(), id.number()));
@@ -80,7 +80,7 @@ public final class FakeSynchronizer implements CrossInstanceSynchronizer {
     @Override
     public CompletionStage<MessageId> publish(String topic, Object payload, PublishOptions options) {
         try {
-            give(topic, payload);
+            deliver(topic, payload);
             return CompletableFuture.completedFuture(new MessageId(SELF, published));
         } catch (Exception e) {
             return CompletableFuture.failedFuture(e);
@@ -105,7 +105,7 @@ public final class FakeSynchronizer implements CrossInstanceSynchronizer {
         return status;
     }
 
-    public void become(MessagesStatus value) {
+    public void setStatus(MessagesStatus value) {
         status = value;
     }
 

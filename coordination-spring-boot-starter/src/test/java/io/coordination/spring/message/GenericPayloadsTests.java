@@ -44,12 +44,12 @@ class GenericPayloadsTests {
     /** Reads and writes generic containers the way release 0.2 does. */
     private static final JsonMapper PLAIN = JsonMapper.shared();
 
-    private final PayloadCodec codec = generation().payloads();
+    private final PayloadCodec codec = jacksonVersion().payloads();
     private final List<PayloadCodec> readers =
-            Arrays.stream(Generation.values()).map(Generation::payloads).toList();
+            Arrays.stream(JacksonVersion.values()).map(JacksonVersion::payloads).toList();
 
-    Generation generation() {
-        return Generation.JACKSON_3;
+    JacksonVersion jacksonVersion() {
+        return JacksonVersion.JACKSON_3;
     }
 
     static Stream<Arguments> subtypes() {
@@ -70,39 +70,39 @@ class GenericPayloadsTests {
 
     @ParameterizedTest
     @MethodSource("subtypes")
-    void everyHolderIsReadAsItWasPublished(Class<?> declared, Object value) throws Exception {
-        Held alone = new Held(value, declared);
-        for (Held outer : alone.inEveryHolder()) {
-            assertIsRead(outer);
-            for (Held nested : outer.inEveryHolder()) {
-                assertIsRead(nested);
+    void subtypeRoundTripsInEveryContainer(Class<?> declared, Object value) throws Exception {
+        TypedPayload bare = new TypedPayload(value, declared);
+        for (TypedPayload outer : bare.inEveryContainer()) {
+            assertRoundTrip(outer);
+            for (TypedPayload nested : outer.inEveryContainer()) {
+                assertRoundTrip(nested);
             }
         }
     }
 
-    private void assertIsRead(Held held) throws Exception {
-        byte[] json = codec.write(held.value());
-        String description = ResolvableType.forType(held.type()) + " from " + new String(json, UTF_8);
+    private void assertRoundTrip(TypedPayload payload) throws Exception {
+        byte[] json = codec.write(payload.value());
+        String description = ResolvableType.forType(payload.type()) + " from " + new String(json, UTF_8);
 
         for (PayloadCodec reader : readers) {
-            assertThat(reader.read(json, held.type()))
+            assertThat(reader.read(json, payload.type()))
                     .as(description)
                     .usingRecursiveComparison()
-                    .isEqualTo(held.value());
+                    .isEqualTo(payload.value());
         }
     }
 
     @Test
-    void aPlainMapperReadsEveryHolder() throws Exception {
-        for (Held held : new Held(new InObject.One(1), InObject.class).inEveryHolder()) {
-            assertThat(PLAIN.<Object>readValue(json(held.value()), PLAIN.constructType(held.type())))
+    void plainMapperReadsEveryContainer() throws Exception {
+        for (TypedPayload payload : new TypedPayload(new InObject.One(1), InObject.class).inEveryContainer()) {
+            assertThat(PLAIN.<Object>readValue(json(payload.value()), PLAIN.constructType(payload.type())))
                     .usingRecursiveComparison()
-                    .isEqualTo(held.value());
+                    .isEqualTo(payload.value());
         }
     }
 
     @Test
-    void deductionDoesNotLetAPayloadNameAClass() {
+    void deductionRejectsClassNamesInThePayload() {
         for (String name : List.of(Undeclared.class.getName(), Deduced.Two.class.getName() + "<java.lang.Object>")) {
             byte[] json = ("[\"" + name + "\", {\"two\": 2}]").getBytes(UTF_8);
 
@@ -111,7 +111,7 @@ class GenericPayloadsTests {
     }
 
     @Test
-    void oneHolderMayHaveDifferentAlternativesAndOtherValues() throws Exception {
+    void containerCanMixSubtypesAndPlainValues() throws Exception {
         Pair<List<Payment>, String> pair = new Pair<>(List.of(new Card("17"), Cash.EURO), "red");
         Type declared = generic(Pair.class, generic(List.class, Payment.class), String.class);
 
@@ -119,8 +119,8 @@ class GenericPayloadsTests {
     }
 
     @Test
-    void theNamesOfMixInsAreWritten() throws Exception {
-        PayloadCodec mixed = generation()
+    void typeNamesFromMixInsAreWritten() throws Exception {
+        PayloadCodec mixed = jacksonVersion()
                 .payloads(
                         mapper -> mapper.addMixIn(Plain.class, PlainMixIn.class),
                         builder -> builder.addMixIn(Plain.class, PlainMixIn.class));
@@ -140,7 +140,7 @@ class GenericPayloadsTests {
                 new Untyped(value, Map.of("one", value), List.of(value)),
                 new Bounded<>(value),
                 new WithoutId<>(value, List.of(value)),
-                new WithIdBeside<>("one", value),
+                new WithExternalId<>("one", value),
                 new Unwrapped<>(value),
                 new Envelope<>(new Existing.One("one")),
                 new Envelope<>(new ByClass.One(1)),
@@ -149,12 +149,12 @@ class GenericPayloadsTests {
 
     @ParameterizedTest
     @MethodSource("payloadsWithoutExtraTypeId")
-    void otherPayloadsAreWrittenAsByThePlainMapper(Object payload) throws Exception {
+    void otherPayloadsMatchThePlainMapperOutput(Object payload) throws Exception {
         assertThat(json(payload)).isEqualTo(plainJson(payload));
     }
 
     @Test
-    void aListenerWithATypeOfItsOwnIgnoresTheId() throws Exception {
+    void listenerWithItsOwnTypeIgnoresTheTypeId() throws Exception {
         record OwnCard(String number) {}
 
         assertThat(codec.read(codec.write(new Envelope<>(new Card("17"))), generic(Envelope.class, OwnCard.class)))
@@ -165,9 +165,9 @@ class GenericPayloadsTests {
         return PLAIN.writeValueAsString(payload);
     }
 
-    private static Type generic(Class<?> holder, Type... arguments) {
+    private static Type generic(Class<?> container, Type... arguments) {
         return ResolvableType.forClassWithGenerics(
-                        holder,
+                        container,
                         Arrays.stream(arguments).map(ResolvableType::forType).toArray(ResolvableType[]::new))
                 .getType();
     }
@@ -177,9 +177,9 @@ class GenericPayloadsTests {
     }
 
     /** A payload and the type that its listener declares. */
-    record Held(Object value, Type type) {
+    record TypedPayload(Object value, Type type) {
 
-        List<Held> inEveryHolder() {
+        List<TypedPayload> inEveryContainer() {
             Page<Object> page = new Page<>();
             page.items = List.of(value);
             Extras<Object> extras = new Extras<>();
@@ -190,21 +190,21 @@ class GenericPayloadsTests {
                     (Object[]) Array.newInstance(ResolvableType.forType(type).toClass(), 1);
             array[0] = value;
             return List.of(
-                    in(Envelope.class, new Envelope<>(value)),
-                    in(Page.class, page),
-                    in(Extras.class, extras),
-                    in(Bag.class, bag),
-                    in(Box.class, new Box<>(value)),
-                    in(Result.class, new Result.Ok<>(value)),
-                    in(List.class, List.of(value)),
-                    in(Set.class, Set.of(value)),
-                    in(Optional.class, Optional.of(value)),
-                    new Held(array, (GenericArrayType) () -> type),
-                    new Held(Map.of("one", value), generic(Map.class, String.class, type)));
+                    wrapIn(Envelope.class, new Envelope<>(value)),
+                    wrapIn(Page.class, page),
+                    wrapIn(Extras.class, extras),
+                    wrapIn(Bag.class, bag),
+                    wrapIn(Box.class, new Box<>(value)),
+                    wrapIn(Result.class, new Result.Ok<>(value)),
+                    wrapIn(List.class, List.of(value)),
+                    wrapIn(Set.class, Set.of(value)),
+                    wrapIn(Optional.class, Optional.of(value)),
+                    new TypedPayload(array, (GenericArrayType) () -> type),
+                    new TypedPayload(Map.of("one", value), generic(Map.class, String.class, type)));
         }
 
-        private Held in(Class<?> holder, Object held) {
-            return new Held(held, generic(holder, type));
+        private TypedPayload wrapIn(Class<?> container, Object payload) {
+            return new TypedPayload(payload, generic(container, type));
         }
     }
 
@@ -256,7 +256,7 @@ class GenericPayloadsTests {
             @JsonTypeInfo(use = Id.NONE) T one,
             @JsonTypeInfo(use = Id.NONE) List<T> several) {}
 
-    record WithIdBeside<T>(
+    record WithExternalId<T>(
             String kind,
 
             @JsonTypeInfo(use = Id.NAME, include = As.EXTERNAL_PROPERTY, property = "kind")

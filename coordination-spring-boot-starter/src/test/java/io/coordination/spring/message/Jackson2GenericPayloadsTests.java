@@ -12,8 +12,8 @@ import java.util.Map;
 class Jackson2GenericPayloadsTests extends GenericPayloadsTests {
 
     @Override
-    Generation generation() {
-        return Generation.JACKSON_2;
+    JacksonVersion jacksonVersion() {
+        return JacksonVersion.JACKSON_2;
     }
 
     @Override

@@ -17,44 +17,44 @@ import org.springframework.beans.factory.support.StaticListableBeanFactory;
 class Jackson2PayloadCodecTests extends JsonPayloadCodecTests {
 
     @Override
-    Generation generation() {
-        return Generation.JACKSON_2;
+    JacksonVersion jacksonVersion() {
+        return JacksonVersion.JACKSON_2;
     }
 
     @Override
-    Class<? extends Exception> failure() {
+    Class<? extends Exception> failureType() {
         return UncheckedIOException.class;
     }
 
     @Override
-    Class<?> tree() {
+    Class<?> treeType() {
         return JsonNode.class;
     }
 
     @Test
-    void aSubclassOfTheMapperIsUsedAndNotChanged() throws Exception {
-        ObjectMapper own = new ObjectMapper() {}.setPropertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE);
+    void mapperSubclassIsUsedButNotModified() throws Exception {
+        ObjectMapper mapper = new ObjectMapper() {}.setPropertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE);
 
-        assertThat(codecBeside(own).write(new Row(7))).asString().isEqualTo("{\"row_number\":7}");
-        assertThat(own.getRegisteredModuleIds()).isEmpty();
-        assertThatThrownBy(() -> own.readValue("{\"colour\": 1}", Row.class))
+        assertThat(codecFor(mapper).write(new Row(7))).asString().isEqualTo("{\"row_number\":7}");
+        assertThat(mapper.getRegisteredModuleIds()).isEmpty();
+        assertThatThrownBy(() -> mapper.readValue("{\"colour\": 1}", Row.class))
                 .isInstanceOf(UnrecognizedPropertyException.class);
     }
 
     @Test
-    void aMapperForAnotherFormatIsNotUsed() throws Exception {
+    void nonJsonMapperIsNotUsed() throws Exception {
         JsonFactory yaml = new JsonFactory() {
             @Override
             public String getFormatName() {
                 return "YAML";
             }
         };
-        ObjectMapper own = new ObjectMapper(yaml).setPropertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE);
+        ObjectMapper mapper = new ObjectMapper(yaml).setPropertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE);
 
-        assertThat(codecBeside(own).write(new Row(7))).asString().isEqualTo("{\"rowNumber\":7}");
+        assertThat(codecFor(mapper).write(new Row(7))).asString().isEqualTo("{\"rowNumber\":7}");
     }
 
-    private static PayloadCodec codecBeside(ObjectMapper bean) {
+    private static PayloadCodec codecFor(ObjectMapper bean) {
         return JsonLibrary.JACKSON_2.payloadCodec(new StaticListableBeanFactory(Map.of("mapper", bean)));
     }
 }

@@ -3,7 +3,7 @@ package io.coordination.spring.message;
 class Jackson2ValueCodecTests extends JsonValueCodecTests {
 
     @Override
-    Generation generation() {
-        return Generation.JACKSON_2;
+    JacksonVersion jacksonVersion() {
+        return JacksonVersion.JACKSON_2;
     }
 }

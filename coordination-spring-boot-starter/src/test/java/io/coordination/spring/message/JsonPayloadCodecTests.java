@@ -24,22 +24,22 @@ import tools.jackson.databind.jsontype.BasicPolymorphicTypeValidator;
 
 class JsonPayloadCodecTests {
 
-    private final PayloadCodec codec = generation().payloads();
+    private final PayloadCodec codec = jacksonVersion().payloads();
 
-    Generation generation() {
-        return Generation.JACKSON_3;
+    JacksonVersion jacksonVersion() {
+        return JacksonVersion.JACKSON_3;
     }
 
-    Class<? extends Exception> failure() {
+    Class<? extends Exception> failureType() {
         return JacksonException.class;
     }
 
-    Class<?> tree() {
+    Class<?> treeType() {
         return JsonNode.class;
     }
 
     @Test
-    void aValueIsReadAsTheDeclaredTypeWithItsGenerics() throws Exception {
+    void valueIsReadAsTheDeclaredGenericType() throws Exception {
         List<Seat> seats = List.of(new Seat("A-12", Instant.parse("2026-01-02T03:04:05Z")));
         Type declared = new ParameterizedTypeReference<List<Seat>>() {}.getType();
 
@@ -48,18 +48,18 @@ class JsonPayloadCodecTests {
     }
 
     @Test
-    void textsAndBytesAreAsTheyAre() throws Exception {
+    void stringsAndBytesPassThroughUnchanged() throws Exception {
         assertThat(codec.write("{\"row\": 7}")).isEqualTo("{\"row\": 7}".getBytes(StandardCharsets.UTF_8));
         assertThat(codec.read(codec.write("grün"), String.class)).isEqualTo("grün");
         assertThat(codec.read(new byte[] {-1, 0}, byte[].class)).isEqualTo(new byte[] {-1, 0});
-        assertThat(codec.read(codec.write("{\"row\": 7}"), tree())).hasToString("{\"row\":7}");
+        assertThat(codec.read(codec.write("{\"row\": 7}"), treeType())).hasToString("{\"row\":7}");
         assertThat(codec.read(codec.write(Map.of("row", 7)), String.class)).isEqualTo("{\"row\":7}");
     }
 
     @Test
-    void whatANewerVersionHasAddedIsIgnoredAndWhatItLacksIsNull() throws Exception {
+    void unknownPropertiesAreIgnoredAndMissingOnesAreNull() throws Exception {
         // Jackson 2 fails by default
-        PayloadCodec strict = generation()
+        PayloadCodec strict = jacksonVersion()
                 .payloads(
                         mapper -> mapper, builder -> builder.enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES));
         byte[] newer = "{\"name\": \"A-12\", \"colour\": \"red\"}".getBytes(StandardCharsets.UTF_8);
@@ -68,12 +68,12 @@ class JsonPayloadCodecTests {
     }
 
     @Test
-    void aNumberThatAnOlderVersionLacksIsZero() throws Exception {
+    void missingPrimitiveIsReadAsZero() throws Exception {
         assertThat(codec.read("{}".getBytes(StandardCharsets.UTF_8), Row.class)).isEqualTo(new Row(0));
     }
 
     @Test
-    void alternativesInAListAreReadAsWhatTheyWere() throws Exception {
+    void subtypesInAListKeepTheirTypes() throws Exception {
         List<Change> changes = List.of(new Change.Sold("A-12"), new Change.Freed(7));
         Type declared = new ParameterizedTypeReference<List<Change>>() {}.getType();
 
@@ -81,8 +81,8 @@ class JsonPayloadCodecTests {
     }
 
     @Test
-    void otherSettingsOfTheMapperStay() throws Exception {
-        PayloadCodec snake = generation()
+    void otherMapperSettingsArePreserved() throws Exception {
+        PayloadCodec snake = jacksonVersion()
                 .payloads(
                         mapper -> mapper.setPropertyNamingStrategy(
                                 com.fasterxml.jackson.databind.PropertyNamingStrategies.SNAKE_CASE),
@@ -92,8 +92,8 @@ class JsonPayloadCodecTests {
     }
 
     @Test
-    void classNamesFromTheNetworkAreNotFollowed() throws Exception {
-        PayloadCodec typed = generation()
+    void classNamesInPayloadsAreNotResolved() throws Exception {
+        PayloadCodec typed = jacksonVersion()
                 .payloads(
                         mapper -> mapper.activateDefaultTyping(
                                 LaissezFaireSubTypeValidator.instance, ObjectMapper.DefaultTyping.NON_FINAL_AND_ENUMS),
@@ -108,11 +108,11 @@ class JsonPayloadCodecTests {
 
         assertThat(typed.read(wrapped, Object.class)).isEqualTo(List.of(row, Map.of("rowNumber", 7)));
         assertThat(new String(annotated, StandardCharsets.UTF_8)).contains(Named.class.getName());
-        assertThatThrownBy(() -> codec.read(annotated, NamedByClass.class)).isInstanceOf(failure());
+        assertThatThrownBy(() -> codec.read(annotated, NamedByClass.class)).isInstanceOf(failureType());
     }
 
     @Test
-    void alternativesThatTheDeclaredTypeListsAreRead() throws Exception {
+    void declaredSubtypesAreRead() throws Exception {
         Change change = new Change.Sold("A-12");
 
         byte[] bytes = codec.write(change);
@@ -122,9 +122,9 @@ class JsonPayloadCodecTests {
     }
 
     @Test
-    void whatIsNoValueOfTheDeclaredTypeIsRefused() {
-        assertThatThrownBy(() -> codec.read(codec.write("seat"), Seat.class)).isInstanceOf(failure());
-        assertThatThrownBy(() -> codec.read(codec.write("{} {}"), Seat.class)).isInstanceOf(failure());
+    void payloadOfTheWrongTypeIsRejected() {
+        assertThatThrownBy(() -> codec.read(codec.write("seat"), Seat.class)).isInstanceOf(failureType());
+        assertThatThrownBy(() -> codec.read(codec.write("{} {}"), Seat.class)).isInstanceOf(failureType());
         assertThatThrownBy(() -> codec.read(codec.write("null"), Seat.class))
                 .hasMessageContaining("must be a value of " + Seat.class.getName() + ", but is null");
     }

@@ -30,10 +30,10 @@ import org.springframework.core.ResolvableType;
 
 class JsonValueCodecTests {
 
-    private final ValueCodec codec = generation().journal();
+    private final ValueCodec codec = jacksonVersion().journal();
 
-    Generation generation() {
-        return Generation.JACKSON_3;
+    JacksonVersion jacksonVersion() {
+        return JacksonVersion.JACKSON_3;
     }
 
     @JsonTypeInfo(use = JsonTypeInfo.Id.NAME)
@@ -55,9 +55,9 @@ class JsonValueCodecTests {
         public int more = 1;
     }
 
-    record Before(long id, Set<String> seats) {}
+    record OldVersion(long id, Set<String> seats) {}
 
-    record After(Set<String> seats, long id, @Nullable String note) {}
+    record NewVersion(Set<String> seats, long id, @Nullable String note) {}
 
     private static Type generic(Class<?> type, Class<?> argument) {
         return ResolvableType.forClassWithGenerics(type, argument).getType();
@@ -84,7 +84,7 @@ class JsonValueCodecTests {
 
     @ParameterizedTest
     @MethodSource("values")
-    void aValueComesBackAsItWasFromAsciiText(@Nullable Object value, Type type) {
+    void valueRoundTripsThroughAsciiText(@Nullable Object value, Type type) {
         codec.requireReadable(type);
         List<Type> types = List.of(type, int.class);
         String text = codec.write(Arrays.asList(value, 7), types);
@@ -94,7 +94,7 @@ class JsonValueCodecTests {
     }
 
     @Test
-    void aValueThatWouldComeBackAsSomethingElseIsRefused() {
+    void valueThatCannotRoundTripIsRejected() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> codec.write(List.of(new Extended()), List.of(Base.class)));
         assertThatException().isThrownBy(() -> codec.write(List.of(new Named(1)), List.of(ByClassName.class)));
@@ -104,7 +104,7 @@ class JsonValueCodecTests {
             List<Tree<T>> children, T value, @JsonIgnore Runnable ignored) {}
 
     @Test
-    void aRecordWithAComponentThatCannotBeReadIsRefusedBeforeAnyValue() {
+    void recordWithUnreadableComponentIsRejectedUpFront() {
         codec.requireReadable(generic(Tree.class, Payment.class));
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> codec.requireReadable(generic(Tree.class, Runnable.class)))
@@ -112,19 +112,19 @@ class JsonValueCodecTests {
     }
 
     @Test
-    void anotherNumberOfArgumentsCannotBeRead() {
+    void wrongNumberOfArgumentsIsRejected() {
         assertThatIllegalArgumentException().isThrownBy(() -> codec.read("[1,2]", List.of(int.class)));
         assertThatIllegalArgumentException().isThrownBy(() -> codec.read("[]", List.of(int.class)));
     }
 
     @Test
-    void theFingerprintIgnoresTheOrderOfSetsAndPropertiesAndANewPropertyThatIsNull() {
-        String before = codec.fingerprint(List.of(new Before(1, new LinkedHashSet<>(List.of("a", "b")))));
-        assertThat(codec.fingerprint(List.of(new After(new LinkedHashSet<>(List.of("b", "a")), 1, null))))
+    void fingerprintIgnoresOrderingAndNewNullProperties() {
+        String before = codec.fingerprint(List.of(new OldVersion(1, new LinkedHashSet<>(List.of("a", "b")))));
+        assertThat(codec.fingerprint(List.of(new NewVersion(new LinkedHashSet<>(List.of("b", "a")), 1, null))))
                 .isEqualTo(before);
-        assertThat(codec.fingerprint(List.of(new After(Set.of("a", "b"), 1, ""))))
+        assertThat(codec.fingerprint(List.of(new NewVersion(Set.of("a", "b"), 1, ""))))
                 .isNotEqualTo(before);
-        assertThat(codec.fingerprint(List.of(new Before(1, Set.of("ab"))))).isNotEqualTo(before);
+        assertThat(codec.fingerprint(List.of(new OldVersion(1, Set.of("ab"))))).isNotEqualTo(before);
         assertThat(codec.fingerprint(List.of("a", "b"))).isNotEqualTo(codec.fingerprint(List.of("b", "a")));
         assertThat(codec.fingerprint(List.of(new BigDecimal("1.50"))))
                 .isEqualTo(codec.fingerprint(List.of(new BigDecimal("1.5"))));

@@ -12,13 +12,13 @@ class PlainPayloadCodecTests {
     private final PlainPayloadCodec codec = new PlainPayloadCodec();
 
     @Test
-    void textsAndBytesComeAsTheyWent() throws Exception {
+    void stringsAndBytesRoundTrip() throws Exception {
         assertThat(codec.read(codec.write("grün 🎫"), String.class)).isEqualTo("grün 🎫");
         assertThat(codec.read(codec.write(new byte[] {1, -1}), byte[].class)).isEqualTo(new byte[] {1, -1});
     }
 
     @Test
-    void whoeverHasTheBytesCannotChangeThoseOfOthers() throws Exception {
+    void byteArraysAreCopiedDefensively() throws Exception {
         byte[] published = {1};
         byte[] written = codec.write(published);
         published[0] = 2;
@@ -29,14 +29,14 @@ class PlainPayloadCodecTests {
     }
 
     @Test
-    void whatIsNoTextIsRefusedRatherThanChanged() {
+    void malformedTextIsRejected() {
         assertThatThrownBy(() -> codec.write("\ud83c")).isInstanceOf(CharacterCodingException.class);
         assertThatThrownBy(() -> codec.read(new byte[] {-1}, String.class))
                 .isInstanceOf(CharacterCodingException.class);
     }
 
     @Test
-    void everythingElseIsRefusedWithWhatToAdd() {
+    void otherTypesAreRejectedWithAHint() {
         assertThatThrownBy(() -> codec.write(List.of("A-12")))
                 .hasMessageContaining("cannot be written")
                 .hasMessageContaining("spring-boot-starter-jackson");

@@ -20,10 +20,10 @@ class AdvisedManagerTests {
     private final List<String> called = new CopyOnWriteArrayList<>();
 
     @Test
-    void anAspectOnTheManagerSeesOneLockAsAcquire() {
+    void aspectOnTheManagerSeesASingleLockAsAcquire() {
         LockContext.with(Reports.class)
                 .withConfiguration(AutoConfigurations.of(CoordinationOperationsAutoConfiguration.class))
-                .withInitializer(context -> context.getBeanFactory().addBeanPostProcessor(new Advising()))
+                .withInitializer(context -> context.getBeanFactory().addBeanPostProcessor(new AdvisingPostProcessor()))
                 .run(app -> {
                     Reports reports = app.getBean(Reports.class);
 
@@ -37,7 +37,7 @@ class AdvisedManagerTests {
                 });
     }
 
-    private final class Advising implements BeanPostProcessor {
+    private final class AdvisingPostProcessor implements BeanPostProcessor {
 
         @Override
         public Object postProcessAfterInitialization(Object bean, String name) {

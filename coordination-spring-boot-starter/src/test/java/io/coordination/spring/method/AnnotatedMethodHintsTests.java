@@ -36,44 +36,44 @@ class AnnotatedMethodHintsTests {
     }
 
     @Test
-    void annotatedMethodsAreCalled() {
-        assertThat(isCalled(Desk.class, "charge")).isTrue();
-        assertThat(isCalled(Desk.class, "seat")).isTrue();
-        assertThat(isCalled(Desk.class, "other")).isFalse();
+    void annotatedMethodsHaveHints() {
+        assertThat(hasInvocationHint(Desk.class, "charge")).isTrue();
+        assertThat(hasInvocationHint(Desk.class, "seat")).isTrue();
+        assertThat(hasInvocationHint(Desk.class, "other")).isFalse();
     }
 
     @Test
-    void whoeverHasAProxyOfInterfacesCallsWhatTheyDeclare() {
-        assertThat(isCalled(Cashier.class, "charge")).isTrue();
+    void interfaceMethodsHaveHintsForJdkProxies() {
+        assertThat(hasInvocationHint(Cashier.class, "charge")).isTrue();
     }
 
     @Test
-    void rollbacksAreCalledWhereverTheyAreDeclared() {
-        assertThat(isCalled(Desk.class, "refund")).isTrue();
-        assertThat(isCalled(Above.class, "release")).isTrue();
+    void declaredAndInheritedRollbacksHaveHints() {
+        assertThat(hasInvocationHint(Desk.class, "refund")).isTrue();
+        assertThat(hasInvocationHint(BaseDesk.class, "release")).isTrue();
     }
 
     @Test
-    void expressionsReadTheirArguments() {
-        assertThat(isCalled(Order.class, "seat")).isTrue();
-        assertThat(isCalled(Seat.class, "getRow")).isTrue();
-        assertThat(isCalled(Seat.class, "describe")).isTrue();
-        assertThat(isCalled(Seat.class, "getPrice")).isFalse();
-        assertThat(isCalled(CallRoot.class, "getMethodName")).isTrue();
+    void membersUsedInExpressionsHaveHints() {
+        assertThat(hasInvocationHint(Order.class, "seat")).isTrue();
+        assertThat(hasInvocationHint(Seat.class, "getRow")).isTrue();
+        assertThat(hasInvocationHint(Seat.class, "describe")).isTrue();
+        assertThat(hasInvocationHint(Seat.class, "getPrice")).isFalse();
+        assertThat(hasInvocationHint(CallRoot.class, "getMethodName")).isTrue();
     }
 
     @Test
-    void expressionsCallBeans() {
-        assertThat(isCalled(Halls.class, "of")).isTrue();
+    void beanMethodsUsedInExpressionsHaveHints() {
+        assertThat(hasInvocationHint(Halls.class, "of")).isTrue();
     }
 
     @Test
-    void payloadsOfListenersAndSubscribersAreRead() {
-        assertThat(isCalled(Sold.class, "row")).isTrue();
-        assertThat(isCalled(Priced.class, "cents")).isTrue();
+    void listenerAndSubscriberPayloadsHaveHints() {
+        assertThat(hasInvocationHint(Sold.class, "row")).isTrue();
+        assertThat(hasInvocationHint(Priced.class, "cents")).isTrue();
     }
 
-    private static boolean isCalled(Class<?> type, String name) {
+    private static boolean hasInvocationHint(Class<?> type, String name) {
         var method = ReflectionUtils.findMethod(type, name, (Class<?>[]) null);
         assertThat(method).isNotNull();
         return RuntimeHintsPredicates.reflection().onMethodInvocation(method).test(hints);
@@ -85,12 +85,12 @@ class AnnotatedMethodHintsTests {
         void charge(Order order);
     }
 
-    static class Above {
+    static class BaseDesk {
 
         void release(Order order) {}
     }
 
-    static class Desk extends Above implements Cashier {
+    static class Desk extends BaseDesk implements Cashier {
 
         @Override
         public void charge(Order order) {}

@@ -36,7 +36,7 @@ import reactor.core.publisher.Mono;
 class AnnotationValidatorTests {
 
     @Test
-    void methodsThatCannotBeInterceptedAreNamed() {
+    void methodsThatCannotBeInterceptedAreReported() {
         assertProblems(
                 LockContext.with(Unreachable.class),
                 "Unreachable.hidden(): a private method",
@@ -46,17 +46,17 @@ class AnnotationValidatorTests {
     }
 
     @Test
-    void aMethodThatAProxyOfInterfacesDoesNotHaveIsNamed() {
-        ApplicationContextRunner byInterfaces =
+    void methodMissingFromAnInterfaceProxyIsReported() {
+        ApplicationContextRunner withJdkProxies =
                 LockContext.with(Named.class).withPropertyValues("spring.aop.proxy-target-class=false");
-        assertProblems(byInterfaces, "Named.notInTheInterface(): the bean has an interface-based proxy");
-        assertProblems(lazily(byInterfaces), "Named.notInTheInterface(): the bean has an interface-based proxy");
+        assertProblems(withJdkProxies, "Named.notInTheInterface(): the bean has an interface-based proxy");
+        assertProblems(lazily(withJdkProxies), "Named.notInTheInterface(): the bean has an interface-based proxy");
         assertProblems(LockContext.with(Named.class));
         assertProblems(LockContext.with(Desk.class).withPropertyValues("spring.aop.proxy-target-class=false"));
     }
 
     @Test
-    void keysThatCannotBeReadAreNamed() {
+    void invalidKeysAreReported() {
         assertProblems(
                 LockContext.with(Keys.class),
                 "Keys.unparsable(Order): key = \"#order.\" is not a SpEL expression",
@@ -73,12 +73,12 @@ class AnnotationValidatorTests {
     }
 
     @Test
-    void keysThatMayBeRightAreLeftAlone() {
+    void potentiallyValidKeysAreAccepted() {
         assertProblems(LockContext.with(GoodKeys.class));
     }
 
     @Test
-    void settingsThatCannotWorkAreNamed() {
+    void invalidSettingsAreReported() {
         assertProblems(
                 LockContext.with(Settings.class),
                 "Settings.unreadable(): lease = \"soon\" is not a duration",
@@ -97,7 +97,7 @@ class AnnotationValidatorTests {
     }
 
     @Test
-    void returnTypesThatCannotWorkAreNamed() {
+    void unsupportedReturnTypesAreReported() {
         assertProblems(
                 LockContext.with(Results.class),
                 "Results.plainFuture(): it returns Future, whose completion cannot be tracked",
@@ -110,7 +110,7 @@ class AnnotationValidatorTests {
     }
 
     @Test
-    void aSkipFromTheConfigurationIsCheckedAsWell() {
+    void skipFromPropertiesIsAlsoValidated() {
         assertProblems(
                 LockContext.with(Valid.class).withPropertyValues("coordination.locks.names.valid.when-busy=skip"),
                 "Valid.run(): a skipped call has no value for its return type");
@@ -118,7 +118,7 @@ class AnnotationValidatorTests {
     }
 
     @Test
-    void beansThatAreMadeLaterAreCheckedAtStartUp() {
+    void lazyAndScopedBeansAreValidatedAtStartup() {
         assertProblems(LockContext.with(LazyBean.class), "LazyBean.closed(): a final method");
         assertProblems(
                 lazily(LockContext.with(Unreachable.class)),
@@ -129,13 +129,13 @@ class AnnotationValidatorTests {
     }
 
     @Test
-    void aBeanThatWasMadeTooEarlyForAProxyIsNamed() {
+    void beanCreatedTooEarlyForAProxyIsReported() {
         assertProblems(
-                LockContext.with(Valid.class, NeedsValid.class), "Valid.run(): the bean has no proxy with the advice");
+                LockContext.with(Valid.class, EarlyPostProcessor.class), "Valid.run(): the bean has no proxy with the advice");
     }
 
     @Test
-    void theReportNamesEveryProblemAndWhatToDo(CapturedOutput output) {
+    void failureReportListsEveryProblemAndAnAction(CapturedOutput output) {
         SpringApplication application = new SpringApplication(Broken.class);
         org.assertj.core.api.Assertions.assertThatThrownBy(() -> application.run(
                         "--spring.main.web-application-type=none",
@@ -154,7 +154,7 @@ class AnnotationValidatorTests {
     }
 
     @Test
-    void listenersLearnEveryNameOnce() {
+    void listenersAreNotifiedOfEachNameOnce() {
         LockContext.with(Valid.class, Names.class, GoodKeys.class)
                 .run(app -> assertThat(app.getBean(Names.class).names).containsExactly("good", "valid"));
     }
@@ -174,7 +174,7 @@ class AnnotationValidatorTests {
             assertThat(app.getStartupFailure()).isInstanceOf(InvalidAnnotationException.class);
             String message = app.getStartupFailure().getMessage();
             assertThat(message)
-                    .contains(List.of(expected).stream().map(what -> "$" + what).toList());
+                    .contains(List.of(expected).stream().map(problem -> "$" + problem).toList());
             assertThat(message.lines().skip(1)).as(message).hasSize(expected.length);
         });
     }
@@ -386,7 +386,7 @@ class AnnotationValidatorTests {
     }
 
     /** A post-processor that is created before the auto-proxy creator. */
-    static class NeedsValid implements BeanPostProcessor, PriorityOrdered, BeanFactoryAware {
+    static class EarlyPostProcessor implements BeanPostProcessor, PriorityOrdered, BeanFactoryAware {
 
         @Override
         public void setBeanFactory(BeanFactory beans) {

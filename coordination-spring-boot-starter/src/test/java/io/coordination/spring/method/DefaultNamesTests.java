@@ -28,7 +28,7 @@ class DefaultNamesTests {
         return Stream.of(
                 List.of(Billing.Cleanup.class, Shipping.Cleanup.class),
                 List.of(Customers.class, Invoices.class),
-                List.of(TwoOfOneClass.class),
+                List.of(TwoBeansOfOneClass.class),
                 List.of(Billing.Once.class, Shipping.Once.class),
                 List.of(Billing.Waits.class, Skipping.Waits.class),
                 List.of(Skipping.Waits.class, Billing.Waits.class),
@@ -37,7 +37,7 @@ class DefaultNamesTests {
 
     @ParameterizedTest
     @MethodSource("conflictingBeans")
-    void oneNameOfTwoBeansIsRefused(List<Class<?>> beans) {
+    void sameDefaultNameOnTwoBeansIsRejected(List<Class<?>> beans) {
         LockContext.with(beans.toArray(Class<?>[]::new))
                 .run(app -> assertThat(app)
                         .getFailure()
@@ -50,20 +50,20 @@ class DefaultNamesTests {
         return Stream.of(
                 List.of(Billing.Named.class, Shipping.Named.class),
                 List.of(CustomersByKey.class, InvoicesByKey.class),
-                List.of(OneOfTwoNames.class),
+                List.of(OneBeanWithTwoNames.class),
                 List.of(Overloaded.class));
     }
 
     @ParameterizedTest
     @MethodSource("nonConflictingBeans")
-    void namesThatAreSharedOnPurposeStay(List<Class<?>> beans, CapturedOutput output) {
+    void deliberatelySharedNamesAreAccepted(List<Class<?>> beans, CapturedOutput output) {
         LockContext.with(beans.toArray(Class<?>[]::new))
                 .run(app -> assertThat(app).hasNotFailed());
         assertThat(output).doesNotContain("has the default name");
     }
 
     @Test
-    void oneBeanThatWaitsForTheOtherIsWarnedAbout(CapturedOutput output) {
+    void sharedDefaultNameThatOnlyDelaysLogsAWarning(CapturedOutput output) {
         LockContext.with(Billing.Waits.class, Shipping.Waits.class)
                 .run(app -> assertThat(app).hasNotFailed());
         assertThat(output).containsOnlyOnce("default name \"Waits.run\"").contains("one waits while the other runs");
@@ -71,7 +71,7 @@ class DefaultNamesTests {
 
     /** Simulates an HTTP interface client, whose class is generated during startup. */
     @Test
-    void theLockOfAnInterfaceIsNamedAfterIt() {
+    void lockOnAnInterfaceIsNamedAfterTheInterface() {
         LockContext.with(Clients.class)
                 .run(app -> assertThat(app.getBean(Warehouse.class).book()).isEqualTo("Warehouse.book"));
     }
@@ -180,7 +180,7 @@ class DefaultNamesTests {
 
     static class Invoices extends NightlyImport {}
 
-    static class TwoOfOneClass {
+    static class TwoBeansOfOneClass {
 
         @Bean
         Customers customers() {
@@ -193,7 +193,7 @@ class DefaultNamesTests {
         }
     }
 
-    static class OneOfTwoNames {
+    static class OneBeanWithTwoNames {
 
         @Bean
         Customers customers() {
@@ -222,6 +222,6 @@ class DefaultNamesTests {
         public void run() {}
 
         @SchedulerLock
-        public void run(String what) {}
+        public void run(String argument) {}
     }
 }

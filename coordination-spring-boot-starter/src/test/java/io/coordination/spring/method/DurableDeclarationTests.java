@@ -20,7 +20,7 @@ class DurableDeclarationTests {
     @AutoClose
     private final DurableApplications applications = new DurableApplications();
 
-    static class Wrong {
+    static class InvalidOperations {
 
         @AtomicOperation(durable = true)
         public void unnamed() {}
@@ -50,7 +50,7 @@ class DurableDeclarationTests {
         public void second() {}
     }
 
-    static class Right {
+    static class ValidOperation {
 
         /** Neither its argument nor its result needs to be stored. */
         @AtomicOperation(name = "upload", durable = true)
@@ -59,12 +59,12 @@ class DurableDeclarationTests {
         }
     }
 
-    static class Inherited extends Right {}
+    static class Inherited extends ValidOperation {}
 
     @Test
-    void allWrongDeclarationsStopTheStartTogether() {
+    void allInvalidDeclarationsAreReportedAtStartup() {
         assertThatExceptionOfType(InvalidAnnotationException.class)
-                .isThrownBy(() -> applications.start(List.of(Wrong.class, Right.class, Inherited.class)))
+                .isThrownBy(() -> applications.start(List.of(InvalidOperations.class, ValidOperation.class, Inherited.class)))
                 .withMessageContainingAll(
                         "unnamed(): durable: the operation must have a name",
                         "must not return a Flux",
@@ -76,29 +76,29 @@ class DurableDeclarationTests {
     }
 
     @Test
-    void valuesThatNothingNeedsMayHaveAnyType() {
+    void valuesThatAreNotStoredCanHaveAnyType() {
         InputStream data = InputStream.nullInputStream();
-        assertThat(applications.start(List.of(Right.class)).getBean(Right.class).upload(data))
+        assertThat(applications.start(List.of(ValidOperation.class)).getBean(ValidOperation.class).upload(data))
                 .isSameAs(data);
     }
 
     @Test
-    void missingTablesStopTheStartAndNameTheScript() {
+    void missingTablesFailStartupAndNameTheScript() {
         assertThatException()
-                .isThrownBy(() -> applications.start(List.of(Right.class), "coordination.jdbc.initialize-schema=never"))
+                .isThrownBy(() -> applications.start(List.of(ValidOperation.class), "coordination.jdbc.initialize-schema=never"))
                 .withStackTraceContaining("R__coordination_tables.sql");
     }
 
     @Test
-    void aMissingDatabaseStopsTheStart() {
-        OperationContexts.with(Right.class)
+    void missingDatabaseFailsStartup() {
+        OperationContexts.with(ValidOperation.class)
                 .withConfiguration(AutoConfigurations.of(DurableOperationsAutoConfiguration.class))
                 .run(context ->
                         assertThat(context).getFailure().hasMessageContaining("must have a database for the journal"));
     }
 
     @Test
-    void wrongPropertiesStopTheStartTogether() {
+    void allInvalidPropertiesAreReportedAtStartup() {
         assertThatException()
                 .isThrownBy(() -> applications.start(
                         List.of(),
@@ -111,7 +111,7 @@ class DurableDeclarationTests {
     }
 
     @Test
-    void anApplicationWithoutDurableOperationsGetsNoTables() {
+    void noTablesAreCreatedWithoutDurableOperations() {
         JdbcTemplate jdbc = applications.start(List.of()).getBean(JdbcTemplate.class);
         assertThat(jdbc.queryForList("select table_name from information_schema.tables where table_schema = 'PUBLIC'"))
                 .isEmpty();

@@ -91,9 +91,9 @@ class DurableMethodsTests {
 
         @AtomicOperation
         @Transactional
-        public void notDurable(Order order, Runnable rest) {
+        public void notDurable(Order order, Runnable remainingWork) {
             steps.step(order);
-            rest.run();
+            remainingWork.run();
         }
 
         @AtomicOperation
@@ -121,7 +121,7 @@ class DurableMethodsTests {
     }
 
     @Test
-    void asynchronousMethodsGetTheirStoredResults() {
+    void asynchronousMethodsReturnTheirStoredResults() {
         ConfigurableApplicationContext application = start();
         Steps steps = application.getBean(Steps.class);
         for (int call = 0; call < 2; call++) {
@@ -132,7 +132,7 @@ class DurableMethodsTests {
     }
 
     @Test
-    void theNextApplicationUndoesAsynchronousMethodsAndTheStepsOfAPlainOperation() {
+    void nextApplicationUndoesAsyncMethodsAndNestedSteps() {
         ConfigurableApplicationContext first = start(SHORT_LEASE, "coordination.operations.concurrency=8");
         Object unused = first.getBean(Steps.class).stage(order(-1));
         unused = first.getBean(Outer.class).hangs(order(3));
@@ -152,7 +152,7 @@ class DurableMethodsTests {
     }
 
     @Test
-    void aPlainOperationWritesTheVerdictOnItsDurableStepsInItsTransaction() {
+    void plainOperationRecordsStepOutcomesInItsTransaction() {
         ConfigurableApplicationContext application = start();
         Outer outer = application.getBean(Outer.class);
         JdbcTemplate jdbc = application.getBean(JdbcTemplate.class);
@@ -180,7 +180,7 @@ class DurableMethodsTests {
 
     @Test
     @ExtendWith(OutputCaptureExtension.class)
-    void aStepThatIsNotDurableIsReportedOnce(CapturedOutput output) {
+    void nonDurableStepIsReportedOnce(CapturedOutput output) {
         Outer outer = start().getBean(Outer.class);
         outer.withPlainStep(order(1));
         outer.withPlainStep(order(2));
@@ -188,7 +188,7 @@ class DurableMethodsTests {
     }
 
     @Test
-    void anOperationFromCodeIsUndoneUnderItsFormerName() throws InterruptedException {
+    void programmaticOperationIsUndoneUnderItsFormerName() throws InterruptedException {
         ConfigurableApplicationContext first = applications.start(List.of(), SHORT_LEASE);
         DurableOperation<Order, String> pay = first.getBean(DurableOperations.class)
                 .define("pay", Order.class, String.class)
@@ -218,7 +218,7 @@ class DurableMethodsTests {
     }
 
     @Test
-    void aRecoveryThatHangsGivesUpTheOnlySlot() throws InterruptedException {
+    void hangingRecoveryReleasesTheOnlySlot() throws InterruptedException {
         ConfigurableApplicationContext application = applications.start(List.of(), SHORT_LEASE);
         AtomicOperationExecutor executor = application.getBean(AtomicOperationExecutor.class);
         Semaphore lockedRow = new Semaphore(0);
@@ -247,14 +247,14 @@ class DurableMethodsTests {
     }
 
     @Test
-    void argumentsOverTheLimitAreRefusedBeforeTheBody() {
+    void oversizedArgumentsAreRejectedBeforeTheBodyRuns() {
         ConfigurableApplicationContext application = start("coordination.operations.durable.maximum-size=1KB");
         Steps steps = application.getBean(Steps.class);
-        int room = 1_024 - "[{\"id\":1,\"seats\":[\"\"]}]".length();
-        assertThat(steps.mono(new Order(1, List.of("x".repeat(room)))).block()).isEqualTo("emitted");
+        int available = 1_024 - "[{\"id\":1,\"seats\":[\"\"]}]".length();
+        assertThat(steps.mono(new Order(1, List.of("x".repeat(available)))).block()).isEqualTo("emitted");
         assertThatExceptionOfType(DurableOperationException.class)
                 .isThrownBy(() ->
-                        steps.mono(new Order(2, List.of("x".repeat(room + 1)))).block())
+                        steps.mono(new Order(2, List.of("x".repeat(available + 1)))).block())
                 .withMessageContaining("must have at most 1024 bytes as JSON, but had 1025");
         assertThat(calls(application)).containsExactly("mono 1");
     }

@@ -156,7 +156,7 @@ class FinishedCallsTests {
 
     @ParameterizedTest
     @MethodSource("entryPoints")
-    void theStoreHasReleasedTheLock(Executable call) throws Throwable {
+    void lockIsReleasedBeforeTheCallReturns(Executable call) throws Throwable {
         int before = STORE.released.get();
 
         call.execute();
@@ -165,7 +165,7 @@ class FinishedCallsTests {
     }
 
     @Test
-    void theLocksOfATransactionAreReleasedApartFromThoseOfAnInnerOne() {
+    void innerTransactionReleasesOnlyItsOwnLocks() {
         Seats seats = application.getBean(Seats.class);
         TransactionTemplate inner = transaction();
         inner.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);

@@ -18,17 +18,17 @@ import java.util.concurrent.atomic.AtomicLong;
 final class JumpingTime implements TimeSource {
 
     private final TimeSource real = new SystemTimeSource();
-    private final AtomicLong ahead = new AtomicLong();
+    private final AtomicLong offsetNanos = new AtomicLong();
 
     @Override
     public Moment now() {
         Moment now = real.now();
-        long nanos = ahead.get();
+        long nanos = offsetNanos.get();
         return new Moment(now.nanos() + nanos, now.micros() + TimeUnit.NANOSECONDS.toMicros(nanos));
     }
 
-    void lose(Lease lease) {
-        ahead.addAndGet(Duration.ofDays(1).toNanos());
+    void expire(Lease lease) {
+        offsetNanos.addAndGet(Duration.ofDays(1).toNanos());
         assertThat(lease.state()).isEqualTo(LeaseState.LOST);
     }
 }

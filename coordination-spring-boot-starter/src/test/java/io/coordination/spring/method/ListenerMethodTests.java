@@ -35,14 +35,14 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 class ListenerMethodTests {
 
     @Test
-    void aMethodIsGivenThePayloadAsTheTypeItDeclaresOrTheMessageOrBoth() {
+    void methodReceivesThePayloadTheMessageOrBoth() {
         ListenerContext.with(Board.class).run(app -> {
-            give(app, "seats", List.of(new Seat("A-12")));
+            deliver(app, "seats", List.of(new Seat("A-12")));
 
-            List<Object> given = app.getBean(Board.class).given;
-            assertThat(given).hasSize(5);
-            assertThat(given).contains(List.of(new Seat("A-12")), Map.of("name", "A-12"));
-            assertThat(given)
+            List<Object> received = app.getBean(Board.class).received;
+            assertThat(received).hasSize(5);
+            assertThat(received).contains(List.of(new Seat("A-12")), Map.of("name", "A-12"));
+            assertThat(received)
                     .filteredOn(ReceivedMessage.class::isInstance)
                     .hasSize(3)
                     .allSatisfy(message ->
@@ -51,33 +51,33 @@ class ListenerMethodTests {
     }
 
     @Test
-    void theTypeOfThePayloadMayComeFromTheClassThatInheritsTheMethod() {
+    void payloadTypeIsResolvedFromTheSubclass() {
         ListenerContext.with(SeatLog.class).run(app -> {
-            give(app, "seats", new Seat("A-12"));
-            assertThat(app.getBean(SeatLog.class).given).containsExactly(new Seat("A-12"));
+            deliver(app, "seats", new Seat("A-12"));
+            assertThat(app.getBean(SeatLog.class).received).containsExactly(new Seat("A-12"));
         });
     }
 
     @Test
-    void whatTheMethodThrowsIsThrown() {
+    void exceptionFromTheMethodIsPropagated() {
         ListenerContext.with(Failing.class)
-                .run(app -> assertThatThrownBy(() -> give(app, "seats", "A-12"))
+                .run(app -> assertThatThrownBy(() -> deliver(app, "seats", "A-12"))
                         .isInstanceOf(IOException.class)
                         .hasMessage("no paper"));
     }
 
     @Test
-    void theAdviceOfTheBeanIsInForce() {
+    void beanAdviceIsApplied() {
         ListenerContext.withDatabaseAnd(Advised.class, ByInterface.class, ByGenericInterface.class)
                 .withPropertyValues("spring.aop.proxy-target-class=false")
                 .run(app -> {
                     assertThat(AopUtils.isJdkDynamicProxy(app.getBean("listenerMethodTests.ByInterface")))
                             .isTrue();
-                    SEEN.clear();
+                    CALLS.clear();
 
-                    give(app, "seats", "A-12");
+                    deliver(app, "seats", "A-12");
 
-                    assertThat(SEEN)
+                    assertThat(CALLS)
                             .containsExactlyInAnyOrder(
                                     "class in transaction under lock",
                                     "interface in transaction",
@@ -86,35 +86,35 @@ class ListenerMethodTests {
     }
 
     @Test
-    void aLazyBeanIsCreatedByTheFirstMessage() {
+    void lazyBeanIsCreatedOnTheFirstMessage() {
         ListenerContext.with(LazyBoard.class).run(app -> {
             assertThat(app.getBeanFactory().containsSingleton("listenerMethodTests.LazyBoard"))
                     .isFalse();
 
-            give(app, "seats", "A-12");
-            give(app, "seats", "A-13");
+            deliver(app, "seats", "A-12");
+            deliver(app, "seats", "A-13");
 
-            assertThat(app.getBean(LazyBoard.class).given).containsExactly("A-12", "A-13");
+            assertThat(app.getBean(LazyBoard.class).received).containsExactly("A-12", "A-13");
         });
     }
 
     @Test
-    void aLazyApplicationListensFromTheStart() {
+    void lazyApplicationListensFromStartup() {
         ListenerContext.with(SeatLog.class)
                 .withInitializer(
                         app -> app.addBeanFactoryPostProcessor(new LazyInitializationBeanFactoryPostProcessor()))
                 .run(app -> {
-                    give(app, "seats", new Seat("A-12"));
-                    assertThat(app.getBean(SeatLog.class).given).containsExactly(new Seat("A-12"));
+                    deliver(app, "seats", new Seat("A-12"));
+                    assertThat(app.getBean(SeatLog.class).received).containsExactly(new Seat("A-12"));
                 });
     }
 
     @Test
-    void aBeanWithAScopeIsAskedForEachMessage() {
+    void scopedBeanIsResolvedForEachMessage() {
         ListenerContext.with(PerMessage.class).run(app -> {
             PerMessage.created = 0;
-            give(app, "seats", "A-12");
-            give(app, "seats", "A-13");
+            deliver(app, "seats", "A-12");
+            deliver(app, "seats", "A-13");
 
             assertThat(PerMessage.created).isEqualTo(2);
             assertThat(synchronizer(app).subscribers())
@@ -124,7 +124,7 @@ class ListenerMethodTests {
     }
 
     @Test
-    void topicNameAndSettingsAreAsTheAnnotationSays() {
+    void topicNameAndOptionsComeFromTheAnnotation() {
         ListenerContext.with(Configured.class)
                 .withPropertyValues("seats.topic=seats", "seats.timeout=3s")
                 .run(app -> {
@@ -148,13 +148,13 @@ class ListenerMethodTests {
     }
 
     @Test
-    void exactlyOnceRunsTheMethodInOneTransactionWithTheRecord() {
+    void exactlyOnceSharesOneTransactionWithTheInbox() {
         ListenerContext.withDatabaseAnd(Ledger.class).run(app -> {
             JdbcTemplate jdbc = app.getBean(JdbcTemplate.class);
             jdbc.execute("create table sale (seat varchar(20))");
 
-            assertThatThrownBy(() -> give(app, "seats", "refused")).hasMessage("no such seat");
-            give(app, "seats", "A-12");
+            assertThatThrownBy(() -> deliver(app, "seats", "refused")).hasMessage("no such seat");
+            deliver(app, "seats", "A-12");
 
             assertThat(jdbc.queryForList("select seat from sale", String.class)).containsExactly("A-12");
             assertThat(jdbc.queryForList("select subscriber from coordination_inbox", String.class))
@@ -162,8 +162,8 @@ class ListenerMethodTests {
         });
     }
 
-    private static void give(ApplicationContext app, String topic, Object payload) throws Exception {
-        synchronizer(app).give(topic, payload);
+    private static void deliver(ApplicationContext app, String topic, Object payload) throws Exception {
+        synchronizer(app).deliver(topic, payload);
     }
 
     private static FakeSynchronizer synchronizer(ApplicationContext app) {
@@ -174,43 +174,43 @@ class ListenerMethodTests {
 
     static class Board {
 
-        final List<Object> given = new ArrayList<>();
+        final List<Object> received = new ArrayList<>();
 
         @CausalListener("seats")
         void payload(List<Seat> seats) {
-            given.add(seats);
+            received.add(seats);
         }
 
         @CausalListener("seats")
         void undeclared(List<Map<String, ?>> seats) {
-            given.add(seats.get(0));
+            received.add(seats.get(0));
         }
 
         @CausalListener("seats")
         void message(ReceivedMessage<List<Seat>> message) {
-            given.add(message);
+            received.add(message);
         }
 
         @CausalListener("seats")
         public void both(List<Seat> seats, ReceivedMessage<?> message) {
             assertThat(message.payload()).isSameAs(seats);
-            given.add(message);
+            received.add(message);
         }
 
         @CausalListener("seats")
-        protected void bothTurnedAround(ReceivedMessage<List<Seat>> message, List<Seat> seats) {
+        protected void bothReversed(ReceivedMessage<List<Seat>> message, List<Seat> seats) {
             assertThat(message.payload()).isSameAs(seats);
-            given.add(message);
+            received.add(message);
         }
     }
 
     static class Log<T> {
 
-        final List<T> given = new ArrayList<>();
+        final List<T> received = new ArrayList<>();
 
         @CausalListener("seats")
         void on(T payload) {
-            given.add(payload);
+            received.add(payload);
         }
     }
 
@@ -236,55 +236,55 @@ class ListenerMethodTests {
         @WithLock("seats")
         @Transactional
         void on(String seat) {
-            see(locks.current().isPresent() ? "class%s under lock" : "class%s");
+            recordCall(locks.current().isPresent() ? "class%s under lock" : "class%s");
         }
     }
 
-    static final List<String> SEEN = new ArrayList<>();
+    static final List<String> CALLS = new ArrayList<>();
 
-    static void see(String what) {
+    static void recordCall(String format) {
         boolean inTransaction = TransactionSynchronizationManager.isActualTransactionActive();
-        SEEN.add(what.formatted(inTransaction ? " in transaction" : ""));
+        CALLS.add(format.formatted(inTransaction ? " in transaction" : ""));
     }
 
-    interface OfSeats {
+    interface SeatListener {
 
         void on(String seat);
     }
 
-    static class ByInterface implements OfSeats {
+    static class ByInterface implements SeatListener {
 
         @Override
         @CausalListener("seats")
         @Transactional
         public void on(String seat) {
-            see("interface%s");
+            recordCall("interface%s");
         }
     }
 
-    interface Of<T> {
+    interface GenericListener<T> {
 
         @CausalListener("seats")
         void on(T payload);
     }
 
-    static class ByGenericInterface implements Of<String> {
+    static class ByGenericInterface implements GenericListener<String> {
 
         @Override
         @Transactional
         public void on(String seat) {
-            see("generic interface%s");
+            recordCall("generic interface%s");
         }
     }
 
     @Lazy
     static class LazyBoard {
 
-        final List<String> given = new ArrayList<>();
+        final List<String> received = new ArrayList<>();
 
         @CausalListener("seats")
         void on(String seat) {
-            given.add(seat);
+            received.add(seat);
         }
     }
 

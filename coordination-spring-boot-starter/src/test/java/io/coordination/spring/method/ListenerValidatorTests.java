@@ -17,7 +17,7 @@ import org.springframework.transaction.annotation.Transactional;
 class ListenerValidatorTests {
 
     @Test
-    void methodsThatCannotBeGivenMessagesAreNamedAllAtOnce() {
+    void allInvalidListenerMethodsAreReported() {
         assertProblems(
                 ListenerContext.with(Unreachable.class),
                 "Unreachable.hidden(String): a private method would be called without the advice",
@@ -32,7 +32,7 @@ class ListenerValidatorTests {
     }
 
     @Test
-    void settingsThatCannotWorkAreNamed() {
+    void invalidSettingsAreReported() {
         assertProblems(
                 ListenerContext.with(Settings.class),
                 "Settings.noTopic(String): A topic must have 1 to 128 characters",
@@ -47,7 +47,7 @@ class ListenerValidatorTests {
     }
 
     @Test
-    void twoSubscribersOfOneNameAreNamedWithEachOther() {
+    void duplicateSubscriberNamesAreReported() {
         assertProblems(
                 ListenerContext.with(Names.class, SubscriberBean.class),
                 "Names.on(",
@@ -55,7 +55,7 @@ class ListenerValidatorTests {
     }
 
     @Test
-    void aProxyThatDoesNotPassTheMethodOnIsNamed() {
+    void methodNotDelegatedByProxyIsReported() {
         assertProblems(
                 ListenerContext.withDatabaseAnd(Closed.class, NotInInterface.class)
                         .withPropertyValues("spring.aop.proxy-target-class=false"),
@@ -64,7 +64,7 @@ class ListenerValidatorTests {
     }
 
     @Test
-    void theyAreReportedTogetherWithWhatIsWrongWithLocks() {
+    void listenerAndLockProblemsAreReportedTogether() {
         assertProblems(
                 ListenerContext.with(Both.class),
                 "Both.on(String): lease = \"soon\" is not a duration",
@@ -72,7 +72,7 @@ class ListenerValidatorTests {
     }
 
     @Test
-    void withoutAnythingThatGivesThemMessagesListenersAreAMistake() {
+    void listenerWithoutMessagingIsReported() {
         assertProblems(
                 LockContext.with(Listener.class),
                 "Listener.on(String): no messages can be delivered to it." + " Do not exclude CoordinationMessagesAutoConfiguration.");
@@ -84,7 +84,7 @@ class ListenerValidatorTests {
             assertThat(app.getStartupFailure()).isInstanceOf(InvalidAnnotationException.class);
             String message = app.getStartupFailure().getMessage();
             assertThat(message)
-                    .contains(Stream.of(expected).map(what -> "$" + what).toList());
+                    .contains(Stream.of(expected).map(problem -> "$" + problem).toList());
             assertThat(message.lines().skip(1)).as(message).hasSize(expected.length);
         });
     }

@@ -48,7 +48,7 @@ import org.springframework.format.support.DefaultFormattingConversionService;
 class LockKeyTests {
 
     @Test
-    void theKeyIsReadFromTheArguments() {
+    void keyIsReadFromTheArguments() {
         run(shop -> {
             assertThat(shop.property(new Order(7, "open"))).isEqualTo("7");
             assertThat(shop.numbered("a", "b")).isEqualTo("b/a");
@@ -59,7 +59,7 @@ class LockKeyTests {
     }
 
     @Test
-    void theKeyIsTheTextOfTheValue() {
+    void keyIsTheStringFormOfTheValue() {
         UUID id = UUID.randomUUID();
         run(shop -> {
             assertThat(shop.any(id)).isEqualTo(id.toString());
@@ -72,7 +72,7 @@ class LockKeyTests {
     }
 
     static Map<Supplier<Object>, String> keysOfValues() {
-        Instant moment = Instant.parse("2027-03-04T22:30:05.123Z");
+        Instant instant = Instant.parse("2027-03-04T22:30:05.123Z");
         Map<Supplier<Object>, String> keys = new LinkedHashMap<>();
         keys.put(() -> "Straße 7", "Straße 7");
         keys.put(() -> 1_234_567L, "1234567");
@@ -82,12 +82,12 @@ class LockKeyTests {
         keys.put(() -> new UUID(1, 2), "00000000-0000-0001-0000-000000000002");
         keys.put(() -> Thread.State.NEW, "NEW");
         keys.put(() -> Kind.INNER, "INNER");
-        keys.put(() -> moment, "2027-03-04T22:30:05.123Z");
-        keys.put(() -> Date.from(moment), "2027-03-04T22:30:05.123Z");
-        keys.put(() -> Timestamp.from(moment.plusNanos(1)), "2027-03-04T22:30:05.123000001Z");
-        keys.put(() -> GregorianCalendar.from(moment.atZone(ZoneId.systemDefault())), "2027-03-04T22:30:05.123Z");
-        keys.put(() -> moment.atZone(ZoneId.systemDefault()), "2027-03-04T22:30:05.123Z");
-        keys.put(() -> moment.atZone(ZoneId.systemDefault()).toOffsetDateTime(), "2027-03-04T22:30:05.123Z");
+        keys.put(() -> instant, "2027-03-04T22:30:05.123Z");
+        keys.put(() -> Date.from(instant), "2027-03-04T22:30:05.123Z");
+        keys.put(() -> Timestamp.from(instant.plusNanos(1)), "2027-03-04T22:30:05.123000001Z");
+        keys.put(() -> GregorianCalendar.from(instant.atZone(ZoneId.systemDefault())), "2027-03-04T22:30:05.123Z");
+        keys.put(() -> instant.atZone(ZoneId.systemDefault()), "2027-03-04T22:30:05.123Z");
+        keys.put(() -> instant.atZone(ZoneId.systemDefault()).toOffsetDateTime(), "2027-03-04T22:30:05.123Z");
         keys.put(() -> LocalDate.of(2027, 3, 4), "2027-03-04");
         keys.put(() -> java.sql.Date.valueOf("2027-03-04"), "2027-03-04");
         keys.put(() -> LocalTime.of(10, 0, 5), "10:00:05");
@@ -98,33 +98,33 @@ class LockKeyTests {
         keys.put(() -> TimeZone.getTimeZone("Europe/Berlin"), "Europe/Berlin");
         keys.put(() -> Locale.GERMANY, "de_DE");
         keys.put(InetAddress::getLoopbackAddress, "127.0.0.1");
-        keys.put(() -> Optional.of(Date.from(moment)), "2027-03-04T22:30:05.123Z");
+        keys.put(() -> Optional.of(Date.from(instant)), "2027-03-04T22:30:05.123Z");
         keys.put(() -> new Seat(3, 12), "Seat[row=3, number=12]");
         keys.put(
-                () -> new Show(Date.from(moment), new Seat(3, 12)),
+                () -> new Show(Date.from(instant), new Seat(3, 12)),
                 "Show[begin=2027-03-04T22:30:05.123Z, seat=Seat[row=3, number=12]]");
         keys.put(() -> new Row(Set.of("c", "a", "b")), "Row[seats=[a, b, c]]");
-        keys.put(() -> new Told(Date.from(moment)), "told");
+        keys.put(() -> new CustomToString(Date.from(instant)), "told");
         return keys;
     }
 
     /** Instances may have different locales and time zones, and so may two users of one instance. */
     @Test
-    void aKeyIsTheSameTextOnAllInstances() {
+    void keyIsIndependentOfLocaleAndTimeZone() {
         Locale locale = Locale.getDefault();
         TimeZone zone = TimeZone.getDefault();
         try {
             for (Locale language : List.of(Locale.US, Locale.GERMANY, Locale.forLanguageTag("ar-EG-u-nu-arab"))) {
-                for (String place : List.of("UTC", "Europe/Berlin", "Asia/Kolkata", "America/Los_Angeles")) {
+                for (String zoneId : List.of("UTC", "Europe/Berlin", "Asia/Kolkata", "America/Los_Angeles")) {
                     Locale.setDefault(language);
                     LocaleContextHolder.setLocale(language);
-                    TimeZone.setDefault(TimeZone.getTimeZone(place));
+                    TimeZone.setDefault(TimeZone.getTimeZone(zoneId));
                     withFormatters(shop -> keysOfValues().forEach((value, key) -> {
                         assertThat(shop.any(value.get()))
-                                .as(language + " in " + place)
+                                .as(language + " in " + zoneId)
                                 .isEqualTo(key);
                         assertThat(shop.joined(value.get()))
-                                .as(language + " in " + place)
+                                .as(language + " in " + zoneId)
                                 .isEqualTo("no " + key);
                     }));
                 }
@@ -138,7 +138,7 @@ class LockKeyTests {
 
     @ParameterizedTest
     @ValueSource(strings = {"OPEN", "PAID"})
-    void anEntityIsTheSameWhateverElseChanges(String state, CapturedOutput output) {
+    void entityKeyDependsOnlyOnItsId(String state, CapturedOutput output) {
         run(shop -> {
             assertThat(shop.any(new Ticket(7, state))).isEqualTo("7");
             assertThat(shop.any(new Booking(8L, state))).isEqualTo("8");
@@ -153,7 +153,7 @@ class LockKeyTests {
     }
 
     @Test
-    void anObjectWithAnIdAmongOthersIsWarnedAbout(CapturedOutput output) {
+    void objectWithIdAndOtherFieldsLogsWarning(CapturedOutput output) {
         run(shop -> {
             assertThat(shop.any(new Seat(3, 12))).isEqualTo("Seat[row=3, number=12]");
             assertThat(output).doesNotContain("Shop.any(Object)");
@@ -163,21 +163,21 @@ class LockKeyTests {
     }
 
     @Test
-    void theWarningAboutACollectionOfEntitiesAdvisesAProjection(CapturedOutput output) {
+    void warningForEntityCollectionSuggestsProjection(CapturedOutput output) {
         run(shop -> assertThat(shop.any(List.of(new Ticket(7, "open")))).isEqualTo("7"));
 
         assertThat(output).containsOnlyOnce("Write \"#value.![id]\"");
     }
 
     @Test
-    void propertiesAreFilledIn() {
+    void placeholdersAreResolved() {
         LockContext.with(Shop.class, Regions.class)
                 .withPropertyValues("shop.region=north")
                 .run(app -> assertThat(app.getBean(Shop.class).configured(7)).isEqualTo("north-7"));
     }
 
     @Test
-    void theKeyStaysRightWhenTheExpressionHasBeenCompiled() {
+    void keyIsCorrectAfterExpressionIsCompiled() {
         run(shop -> {
             for (int i = 0; i < 500; i++) {
                 assertThat(shop.property(new Order(i, "open"))).isEqualTo(String.valueOf(i));
@@ -189,7 +189,7 @@ class LockKeyTests {
     @ParameterizedTest
     @NullSource
     @ValueSource(strings = {"", "  "})
-    void aKeyWithoutTextIsRefused(String value) {
+    void nullOrBlankKeyIsRejected(String value) {
         run(shop -> assertThatThrownBy(() -> shop.any(value))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("\"#value\"")
@@ -198,7 +198,7 @@ class LockKeyTests {
     }
 
     @Test
-    void aKeyThatIsNotOneValueIsRefused() {
+    void keyThatIsNotASingleValueIsRejected() {
         run(shop -> {
             assertThatThrownBy(() -> shop.any(Map.of(1, 2))).hasMessageContaining("not a single value");
             assertThatThrownBy(() -> shop.any(new byte[] {1})).hasMessageContaining("not a single value");
@@ -236,7 +236,7 @@ class LockKeyTests {
 
     record Row(Set<String> seats) {}
 
-    record Told(Date begin) {
+    record CustomToString(Date begin) {
 
         @Override
         public String toString() {

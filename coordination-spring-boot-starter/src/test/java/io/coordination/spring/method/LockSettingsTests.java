@@ -17,12 +17,12 @@ class LockSettingsTests {
     private static final Duration THREE = Duration.ofSeconds(3);
 
     @Test
-    void whatNobodyGivesIsTheDefault() {
+    void unsetValuesUseTheDefaults() {
         assertThat(LockSettings.NONE.over(LockOptions.defaults())).isEqualTo(LockOptions.defaults());
     }
 
     @Test
-    void theOperatorGoesBeforeTheDeveloperAndBothBeforeWhatHoldsForAll() {
+    void namedPropertiesOverrideAnnotationAndGlobalSettings() {
         ConfiguredLocks configured = new ConfiguredLocks(all(ONE), Map.of("named", lease(THREE)));
         assertThat(configured.settings("named", all(TWO)).lease()).isEqualTo(THREE);
         assertThat(configured.settings("named", all(TWO)).maximumHold()).isEqualTo(TWO);
@@ -32,7 +32,7 @@ class LockSettingsTests {
     }
 
     @Test
-    void retriesGoBeforeAMoreGeneralWait() {
+    void retrySettingsOverrideLessSpecificWait() {
         LockSettings wait = new LockSettings(null, THREE, null, null, null, null, null, null, null, null);
         LockSettings retries = new LockSettings(null, null, null, 5, null, null, null, null, null, null);
         LockSettings interval = new LockSettings(null, null, ONE, null, null, null, null, null, null, null);

@@ -39,27 +39,27 @@ class LockedOperationTests {
     private static final Resource SALE = Resource.of("sale", "1");
 
     @Test
-    void theOperationHoldsTheLockWhileItRunsAndWhileItIsUndone() {
+    void lockIsHeldDuringBodyAndRollback() {
         run((app, sales, locks, executor) -> {
             assertThatThrownBy(() -> sales.sell("1", () -> {
                         assertThat(executor.current().flatMap(context -> context.lease()))
                                 .map(Lease::token)
                                 .contains(locks.current().orElseThrow().token());
-                        sales.notes().add("body " + locks.locks().size());
+                        sales.events().add("body " + locks.locks().size());
                         throw new IOException("failed");
                     }))
                     .hasMessage("failed");
-            assertThat(sales.notes()).containsExactly("body 1", "undone under sale 1");
+            assertThat(sales.events()).containsExactly("body 1", "undone under sale 1");
             assertThat(locks.locks()).isEmpty();
         });
     }
 
     @Test
-    void theLockIsTakenWhenTheTurnComes() {
+    void lockIsAcquiredOnlyWhenOperationStarts() {
         run((app, sales, locks, executor) -> {
             CompletableFuture<Void> work = new CompletableFuture<>();
             CompletableFuture<Void> first = sales.unlocked(work);
-            CompletableFuture<Object> second = OperationContexts.elsewhere(() -> sales.sell("1", () -> "sold"));
+            CompletableFuture<Object> second = OperationContexts.onOtherThread(() -> sales.sell("1", () -> "sold"));
             await().until(() -> executor.operations().size() == 2);
             assertThat(locks.locks()).isEmpty();
             work.complete(null);
@@ -69,11 +69,11 @@ class LockedOperationTests {
     }
 
     @Test
-    void aBusyLockEndsOrSkipsTheCallAsAskedFor() {
+    void busyLockFailsOrSkipsAsConfigured() {
         run((app, sales, locks, executor) -> {
-            try (Lease elsewhere = locks.acquire(SALE)) {
-                elsewhere.ensureHeld();
-                assertThat(OperationContexts.failureOf(OperationContexts.elsewhere(() -> sales.sell("1", () -> "ran"))))
+            try (Lease otherLease = locks.acquire(SALE)) {
+                otherLease.ensureHeld();
+                assertThat(OperationContexts.failureOf(OperationContexts.onOtherThread(() -> sales.sell("1", () -> "ran"))))
                         .isInstanceOf(LockNotAcquiredException.class);
                 assertThat(sales.skipped("1", () -> "ran")).isEmpty();
                 assertThat(sales.skippedStage("1", () -> "ran").join()).isEmpty();
@@ -88,16 +88,16 @@ class LockedOperationTests {
             assertThat(sales.skippedMono("1").block(Duration.ofSeconds(30))).isEqualTo("ran");
             assertThat(sales.skippedFlux("1").collectList().block(Duration.ofSeconds(30)))
                     .containsExactly("ran");
-            assertThat(sales.notes()).isEmpty();
+            assertThat(sales.events()).isEmpty();
         });
     }
 
     @Test
-    void aBusyLockOfAnotherCallInsideIsNoReasonToSkip() {
+    void busyLockOfNestedCallDoesNotSkipOuterCall() {
         run((app, sales, locks, executor) -> {
-            try (Lease elsewhere = locks.acquire(Resource.of("sale", "2"))) {
-                elsewhere.ensureHeld();
-                assertThat(OperationContexts.failureOf(OperationContexts.elsewhere(() ->
+            try (Lease otherLease = locks.acquire(Resource.of("sale", "2"))) {
+                otherLease.ensureHeld();
+                assertThat(OperationContexts.failureOf(OperationContexts.onOtherThread(() ->
                                 sales.skipped("1", () -> (String) sales.sell("2", () -> "ran")))))
                         .isInstanceOf(LockNotAcquiredException.class);
             }
@@ -105,11 +105,11 @@ class LockedOperationTests {
     }
 
     @Test
-    void anInterruptWhileWaitingForTheLockIsKeptForAMethodThatDoesNotDeclareIt() {
+    void interruptDuringLockWaitRestoresInterruptFlag() {
         run((app, sales, locks, executor) -> {
-            try (Lease elsewhere = locks.acquire(Resource.named("quiet"))) {
-                elsewhere.ensureHeld();
-                CompletableFuture<Boolean> flag = OperationContexts.elsewhere(() -> {
+            try (Lease otherLease = locks.acquire(Resource.named("quiet"))) {
+                otherLease.ensureHeld();
+                CompletableFuture<Boolean> flag = OperationContexts.onOtherThread(() -> {
                     Thread.currentThread().interrupt();
                     assertThatThrownBy(sales::quiet).isInstanceOf(CallInterruptedException.class);
                     return Thread.interrupted();
@@ -120,7 +120,7 @@ class LockedOperationTests {
     }
 
     @Test
-    void aMonoSeesItsLeaseAndMayTakeTheLockAgain() {
+    void monoSeesItsLeaseAndCanReenter() {
         run((app, sales, locks, executor) -> {
             assertThat(sales.reactive(
                                     "1",
@@ -136,7 +136,7 @@ class LockedOperationTests {
     }
 
     @Test
-    void aMonoUnderTheLockMayHaveOperationsWithTheSameLockInside() {
+    void lockedMonoCanNestOperationsWithSameLock() {
         run((app, sales, locks, executor) -> {
             assertThat(sales.reactive("1", () -> sales.skippedMono("1")).block(Duration.ofSeconds(30)))
                     .isEqualTo("ran");
@@ -149,7 +149,7 @@ class LockedOperationTests {
     }
 
     @Test
-    void aMethodUnderTheLockMayCallTheOperationWithTheSameLock() {
+    void lockedMethodCanCallOperationWithSameLock() {
         run((app, sales, locks, executor) -> {
             assertThat(app.getBean(Office.class).outer("1", () -> sales.sell("1", () -> "sold")))
                     .isEqualTo("sold");
@@ -158,28 +158,28 @@ class LockedOperationTests {
     }
 
     @Test
-    void aLostLeaseCancelsTheOperationAndItsTransactionIsNotCommitted() {
+    void lostLeaseCancelsOperationAndPreventsCommit() {
         OperationContexts.withDatabaseAnd(JumpingTime.class, Sales.class).run(app -> {
-            Sales sales = prepared(app);
+            Sales sales = createSales(app);
             JumpingTime time = app.getBean(JumpingTime.class);
             DistributedLockManager locks = app.getBean(DistributedLockManager.class);
             assertThatThrownBy(() -> sales.sellInTransaction(
-                            () -> time.lose(locks.current().orElseThrow())))
+                            () -> time.expire(locks.current().orElseThrow())))
                     .isInstanceOf(LeaseLostException.class);
             assertThat(sales.sold()).isZero();
             // The caller is notified immediately. The rollback runs on another thread, and the lock is released
             // afterward.
             await().untilAsserted(() -> {
-                assertThat(sales.notes()).containsExactly("undone under sale");
+                assertThat(sales.events()).containsExactly("undone under sale");
                 assertThat(locks.locks()).isEmpty();
             });
         });
     }
 
     @Test
-    void aCallFromWithinATransactionKeepsTheLockUntilThatHasCompleted() {
+    void lockIsHeldUntilEnclosingTransactionCompletes() {
         OperationContexts.withDatabaseAnd(Sales.class).run(app -> {
-            Sales sales = prepared(app);
+            Sales sales = createSales(app);
             DistributedLockManager locks = app.getBean(DistributedLockManager.class);
             transaction(app).executeWithoutResult(status -> {
                 sales.sellInTransaction(() -> {});
@@ -196,14 +196,14 @@ class LockedOperationTests {
     }
 
     @Test
-    void aTransactionThatKeepsALeaseWhichIsLostIsNotCommitted() {
+    void transactionWithLostLeaseIsNotCommitted() {
         OperationContexts.withDatabaseAnd(JumpingTime.class, Sales.class).run(app -> {
-            Sales sales = prepared(app);
+            Sales sales = createSales(app);
             JumpingTime time = app.getBean(JumpingTime.class);
             DistributedLockManager locks = app.getBean(DistributedLockManager.class);
             assertThatThrownBy(() -> transaction(app).executeWithoutResult(status -> {
                         sales.sellInTransaction(() -> {});
-                        time.lose(locks.current().orElseThrow());
+                        time.expire(locks.current().orElseThrow());
                     }))
                     .isInstanceOf(LeaseLostException.class);
             assertThat(sales.sold()).isZero();
@@ -228,7 +228,7 @@ class LockedOperationTests {
                         app.getBean(AtomicOperationExecutor.class)));
     }
 
-    private static Sales prepared(AssertableApplicationContext app) {
+    private static Sales createSales(AssertableApplicationContext app) {
         assertThat(app).hasNotFailed();
         app.getBean(JdbcTemplate.class).execute("create table sale (id int auto_increment primary key)");
         return app.getBean(Sales.class);
@@ -259,14 +259,14 @@ class LockedOperationTests {
     static class Sales {
 
         private final JdbcTemplate jdbc;
-        private final List<String> notes = new CopyOnWriteArrayList<>(new ArrayList<>());
+        private final List<String> events = new CopyOnWriteArrayList<>(new ArrayList<>());
 
         Sales(JdbcTemplate jdbc) {
             this.jdbc = jdbc;
         }
 
-        List<String> notes() {
-            return notes;
+        List<String> events() {
+            return events;
         }
 
         @AtomicOperation(rollback = "undo")
@@ -277,7 +277,7 @@ class LockedOperationTests {
 
         void undo(RollbackContext context) {
             Resource resource = context.lease() == null ? null : context.lease().resource();
-            notes.add(
+            events.add(
                     resource == null
                             ? "undone without a lock"
                             : ("undone under " + resource.name() + " " + resource.key()).trim());
@@ -325,9 +325,9 @@ class LockedOperationTests {
         @AtomicOperation(rollback = "undo")
         @WithLock("sale")
         @Transactional
-        public void sellInTransaction(Runnable andThen) {
+        public void sellInTransaction(Runnable afterInsert) {
             jdbc.update("insert into sale default values");
-            andThen.run();
+            afterInsert.run();
         }
 
         Integer sold() {

@@ -18,7 +18,7 @@ import org.springframework.core.convert.support.DefaultConversionService;
 class NumberKeyTests {
 
     @Test
-    void equalNumbersHaveOneKey() {
+    void equalNumbersHaveTheSameKey() {
         run(book -> {
             assertKey(
                     book,
@@ -47,7 +47,7 @@ class NumberKeyTests {
     }
 
     @Test
-    void aHugeExponentStaysShort() {
+    void hugeExponentProducesShortKey() {
         run(book -> {
             assertKey(book, "1.5E+999999999", decimal("1.5E+999999999"), decimal("150E+999999997"));
             assertKey(book, "1E-999999999", decimal("1E-999999999"), decimal("1.00E-999999999"));
@@ -60,7 +60,7 @@ class NumberKeyTests {
     }
 
     @Test
-    void numbersInsideOtherValuesAreWrittenInTheSameWay() {
+    void nestedNumbersAreFormattedTheSameWay() {
         run(book -> {
             BigDecimal price = decimal("1.50");
             assertKey(book, "Offer[value=1.5]", new Offer(price), new Offer(1.5));
@@ -74,7 +74,7 @@ class NumberKeyTests {
     }
 
     @Test
-    void aConverterOfTheApplicationDecidesAboutItsRecord() {
+    void customConverterTakesPrecedenceForRecord() {
         var conversion = new DefaultConversionService();
         conversion.addConverter(Offer.class, String.class, offer -> "converted");
         LockContext.with(Book.class)

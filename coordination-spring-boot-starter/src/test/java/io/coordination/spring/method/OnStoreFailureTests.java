@@ -23,8 +23,8 @@ import org.springframework.context.annotation.Configuration;
 class OnStoreFailureTests {
 
     @Test
-    void aCallFailsIsLeftOutOrRunsWithoutItsLockAsTheMethodSays() {
-        LockContext.with(Desk.class).withUserConfiguration(Broken.class).run(app -> {
+    void callFailsSkipsOrProceedsAsConfigured() {
+        LockContext.with(Desk.class).withUserConfiguration(FailingStoreConfiguration.class).run(app -> {
             Desk desk = app.getBean(Desk.class);
             assertThatExceptionOfType(LockNotAcquiredException.class)
                     .isThrownBy(desk::fails)
@@ -35,16 +35,16 @@ class OnStoreFailureTests {
     }
 
     @Test
-    void theOperatorMaySayOtherwise() {
+    void propertyOverridesTheAnnotation() {
         LockContext.with(Desk.class)
-                .withUserConfiguration(Broken.class)
+                .withUserConfiguration(FailingStoreConfiguration.class)
                 .withPropertyValues("coordination.locks.names.fails.on-store-failure=proceed")
                 .run(app -> assertThat(app.getBean(Desk.class).fails()).isEqualTo("ran"));
     }
 
     @Test
-    void anOperationDoesNotRunWithoutItsLock() {
-        LockContext.with(Careless.class)
+    void operationCannotProceedWithoutItsLock() {
+        LockContext.with(ProceedingOperation.class)
                 .run(
                         failed -> assertThat(failed)
                                 .getFailure()
@@ -70,7 +70,7 @@ class OnStoreFailureTests {
         }
     }
 
-    static class Careless {
+    static class ProceedingOperation {
 
         @AtomicOperation
         @WithLock(onStoreFailure = OnStoreFailure.PROCEED)
@@ -78,22 +78,22 @@ class OnStoreFailureTests {
     }
 
     @Configuration(proxyBeanMethods = false)
-    static class Broken {
+    static class FailingStoreConfiguration {
 
         @Bean
         LeaseStore store() {
             return new LeaseStore() {
 
-                private final IllegalStateException away = new IllegalStateException("the database is unavailable");
+                private final IllegalStateException unavailable = new IllegalStateException("the database is unavailable");
 
                 @Override
                 public void acquire(LeaseRequest request, Consumer<? super AcquireAnswer> reply) {
-                    reply.accept(new AcquireAnswer.Unknown(away));
+                    reply.accept(new AcquireAnswer.Unknown(unavailable));
                 }
 
                 @Override
                 public void renew(LeaseRequest request, Consumer<? super RenewAnswer> reply) {
-                    reply.accept(new RenewAnswer.Unknown(away));
+                    reply.accept(new RenewAnswer.Unknown(unavailable));
                 }
 
                 @Override

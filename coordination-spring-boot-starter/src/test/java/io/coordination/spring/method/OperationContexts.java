@@ -24,7 +24,7 @@ final class OperationContexts {
     }
 
     /** Runs {@code body} on another thread. */
-    static <T> CompletableFuture<T> elsewhere(Callable<T> body) {
+    static <T> CompletableFuture<T> onOtherThread(Callable<T> body) {
         CompletableFuture<T> result = new CompletableFuture<>();
         Thread thread = new Thread(() -> {
             try {

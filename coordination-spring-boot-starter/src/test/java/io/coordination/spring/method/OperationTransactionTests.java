@@ -1,6 +1,6 @@
 package io.coordination.spring.method;
 
-import static io.coordination.spring.method.OperationContexts.elsewhere;
+import static io.coordination.spring.method.OperationContexts.onOtherThread;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.awaitility.Awaitility.await;
@@ -52,7 +52,7 @@ class OperationTransactionTests {
 
     @ParameterizedTest
     @MethodSource("kinds")
-    void theNextOneWithTheKeySeesWhatWasWritten(
+    void nextOperationWithSameKeySeesCommittedData(
             BiConsumer<AssertableApplicationContext, Runnable> transaction, Consumer<Accounts> deposit) {
         run(app -> {
             Accounts accounts = app.getBean(Accounts.class);
@@ -61,7 +61,7 @@ class OperationTransactionTests {
             transaction.accept(app, () -> {
                 deposit.accept(accounts);
                 deposit.accept(accounts);
-                next[0] = elsewhere(() -> {
+                next[0] = onOtherThread(() -> {
                     deposit.accept(accounts);
                     return "done";
                 });
@@ -76,7 +76,7 @@ class OperationTransactionTests {
     }
 
     @Test
-    void whatUndoesAnOperationHasATransactionOfItsOwn() {
+    void rollbackRunsInItsOwnTransaction() {
         run(app -> {
             Accounts accounts = app.getBean(Accounts.class);
             Office office = app.getBean(Office.class);
@@ -96,7 +96,7 @@ class OperationTransactionTests {
     }
 
     @Test
-    void withOneConnectionItIsUndoneWhenTheTransactionHasGivenThatBack() {
+    void rollbackWaitsForTheOnlyConnectionToBeReleased() {
         run(
                 app -> {
                     Accounts accounts = app.getBean(Accounts.class);

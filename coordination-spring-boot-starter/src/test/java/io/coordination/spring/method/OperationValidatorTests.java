@@ -23,7 +23,7 @@ import reactor.core.publisher.Mono;
 class OperationValidatorTests {
 
     @Test
-    void settingsThatCannotWorkAreNamed() {
+    void invalidSettingsAreReported() {
         assertProblems(
                 LockContext.with(Settings.class),
                 "Settings.unreadable(): timeout = \"soon\" is not a duration",
@@ -41,7 +41,7 @@ class OperationValidatorTests {
     }
 
     @Test
-    void expressionsThatCannotWorkAreNamed() {
+    void invalidExpressionsAreReported() {
         assertProblems(
                 LockContext.with(Expressions.class),
                 "Expressions.unknown(String): id = \"#ordr\" uses the unknown variable #ordr",
@@ -53,7 +53,7 @@ class OperationValidatorTests {
     }
 
     @Test
-    void methodsThatCannotBeInterceptedAndReturnTypesThatCannotBeFollowedAreNamedOnce() {
+    void unsupportedMethodsAndReturnTypesAreReportedOnce() {
         assertProblems(
                 LockContext.with(Unreachable.class),
                 "Unreachable.hidden(): a private method",
@@ -62,7 +62,7 @@ class OperationValidatorTests {
     }
 
     @Test
-    void dependenciesThatCannotWorkAreNamed() {
+    void invalidDependenciesAreReported() {
         assertProblems(
                 LockContext.with(Dependencies.class),
                 "Dependencies.unknown(String): dependsOn = \"pikc\" is not the name of an annotated" + " operation; known operations: Dependencies.unknown, more, pack, pick, without",
@@ -72,7 +72,7 @@ class OperationValidatorTests {
     }
 
     @Test
-    void severalExecutorsOfWhichNoneIsPrimaryAreNamed() {
+    void ambiguousExecutorsAreReported() {
         ApplicationContextRunner context = OperationContexts.with(ValidOperation.class)
                 .withBean("imports", AtomicOperationExecutor.class, AtomicOperationExecutor::create);
         assertProblems(
@@ -95,7 +95,7 @@ class OperationValidatorTests {
     }
 
     @Test
-    void aCircleOfDependenciesIsNamedWithItsPathAcrossBeans() {
+    void dependencyCycleAcrossBeansIsReportedWithItsPath() {
         assertProblems(
                 LockContext.with(Circle.class, RestOfCircle.class),
                 "Circle.first(String): the operation depends on itself: a -> b -> c -> a.",
@@ -103,7 +103,7 @@ class OperationValidatorTests {
     }
 
     @Test
-    void rollbackMethodsThatCannotWorkAreNamed() {
+    void invalidRollbackMethodsAreReported() {
         assertProblems(
                 LockContext.with(Rollbacks.class),
                 "Rollbacks.missing(String): rollback = \"none\" was not found: Rollbacks has no other" + " method of that name. Add one that takes (String), (String, RollbackContext)," + " (String, Throwable), (RollbackContext) or nothing.",
@@ -115,7 +115,7 @@ class OperationValidatorTests {
     }
 
     @Test
-    void whatIsWrongWithEitherAnnotationIsReportedAtOnce() {
+    void lockAndOperationProblemsAreReportedTogether() {
         assertProblems(
                 LockContext.with(Unreachable.class, AnnotationValidatorTests.LazyBean.class, Circle.class),
                 "Unreachable.hidden(): a private method",
@@ -126,13 +126,13 @@ class OperationValidatorTests {
     }
 
     @Test
-    void whatMayBeRightIsLeftAlone() {
-        assertProblems(LockContext.with(Good.class));
+    void validOperationsAreAccepted() {
+        assertProblems(LockContext.with(ValidOperations.class));
     }
 
     @Test
-    void anApplicationThatCallsNoOperationHasNoExecutor() {
-        LockContext.with(AnnotationValidatorTests.Valid.class, Good.class)
+    void executorIsNotCreatedUntilAnOperationIsCalled() {
+        LockContext.with(AnnotationValidatorTests.Valid.class, ValidOperations.class)
                 .withInitializer(app -> {
                     var beans = (org.springframework.context.support.GenericApplicationContext) app;
                     beans.registerBean("counted", AtomicOperationExecutor.class, () -> {
@@ -156,7 +156,7 @@ class OperationValidatorTests {
             assertThat(app.getStartupFailure()).isInstanceOf(InvalidAnnotationException.class);
             String message = app.getStartupFailure().getMessage();
             assertThat(message)
-                    .contains(Stream.of(expected).map(what -> "$" + what).toList());
+                    .contains(Stream.of(expected).map(problem -> "$" + problem).toList());
             assertThat(message.lines().skip(1)).as(message).hasSize(expected.length);
         });
     }
@@ -312,12 +312,12 @@ class OperationValidatorTests {
         }
     }
 
-    static class Above<T> {
+    static class RollbackBase<T> {
 
         void undoAbove(T value, RollbackContext context) {}
     }
 
-    static class Good extends Above<String> {
+    static class ValidOperations extends RollbackBase<String> {
 
         @AtomicOperation(name = "good:colon")
         void colonWithoutId() {}

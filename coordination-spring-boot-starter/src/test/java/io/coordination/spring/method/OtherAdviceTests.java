@@ -28,16 +28,16 @@ import org.springframework.scheduling.annotation.EnableAsync;
 class OtherAdviceTests {
 
     @Test
-    void anAsyncMethodTakesItsLockOnTheThreadThatRunsIt() {
+    void asyncMethodAcquiresLockOnExecutorThread() {
         LockContext.with(WithAsync.class, Worker.class)
                 .withConfiguration(AutoConfigurations.of(TaskExecutionAutoConfiguration.class))
                 .run(app -> {
                     DistributedLockManager locks = app.getBean(DistributedLockManager.class);
                     CompletableFuture<String> result;
-                    try (Lease elsewhere = locks.acquire(Resource.named("worker"))) {
+                    try (Lease otherLease = locks.acquire(Resource.named("worker"))) {
                         result = app.getBean(Worker.class).async();
                         await().until(() -> locks.locks().get(0).waiting() == 1);
-                        elsewhere.ensureHeld();
+                        otherLease.ensureHeld();
                         assertThat(result).isNotDone();
                     }
                     assertThat(result.join())
@@ -47,7 +47,7 @@ class OtherAdviceTests {
     }
 
     @Test
-    void everyAttemptOfARetryTakesTheLockAnew() {
+    void eachRetryAttemptReacquiresTheLock() {
         LockContext.with(WithRetry.class, Worker.class).run(app -> {
             app.getBean(Worker.class).retried();
             assertThat(app.getBean(Worker.class).tokens()).hasSize(3).doesNotHaveDuplicates();
@@ -56,16 +56,16 @@ class OtherAdviceTests {
     }
 
     @Test
-    void argumentsAreValidatedBeforeTheLockIsTaken() {
+    void argumentsAreValidatedBeforeLockIsAcquired() {
         LockContext.with(Validated.class)
                 .withConfiguration(AutoConfigurations.of(ValidationAutoConfiguration.class))
                 .run(app -> {
                     DistributedLockManager locks = app.getBean(DistributedLockManager.class);
                     Validated validated = app.getBean(Validated.class);
                     assertThat(validated.pay(5)).isEqualTo("paid under \"till\"");
-                    try (Lease elsewhere = locks.acquire(Resource.named("till"))) {
+                    try (Lease otherLease = locks.acquire(Resource.named("till"))) {
                         assertThatThrownBy(() -> validated.pay(-1)).isInstanceOf(ConstraintViolationException.class);
-                        elsewhere.ensureHeld();
+                        otherLease.ensureHeld();
                     }
                 });
     }

@@ -22,7 +22,7 @@ class PermitsSettingTests {
     private static final Map<String, Integer> REQUESTED = new ConcurrentHashMap<>();
 
     @Test
-    void theAnnotationGivesThePermitsOfEachKindOfMethod() {
+    void annotationSetsPermitsForEveryKindOfMethod() {
         recording(Exports.class).run(app -> {
             callAll(app.getBean(Exports.class));
 
@@ -31,7 +31,7 @@ class PermitsSettingTests {
     }
 
     @Test
-    void thePropertyOverridesTheAnnotationAndAppliesToCallsFromCode() {
+    void propertyOverridesAnnotationAndProgrammaticCalls() {
         recording(Exports.class)
                 .withPropertyValues("coordination.locks.names.exports.permits=7")
                 .run(app -> {
@@ -44,8 +44,8 @@ class PermitsSettingTests {
     }
 
     @Test
-    void wrongAndDifferentNumbersAreReportedTogether() {
-        recording(Exports.class, Imports.class, Wrong.class)
+    void invalidAndConflictingPermitsAreReportedTogether() {
+        recording(Exports.class, Imports.class, InvalidPermits.class)
                 .run(app -> assertThat(app)
                         .getFailure()
                         .hasMessageContainingAll(
@@ -57,14 +57,14 @@ class PermitsSettingTests {
     }
 
     @Test
-    void thePropertySettlesDifferentNumbers() {
+    void propertyResolvesConflictingPermits() {
         recording(Exports.class, Imports.class)
                 .withPropertyValues("coordination.locks.names.exports.permits=2")
                 .run(app -> assertThat(app).hasNotFailed());
     }
 
     @Test
-    void aWrongPropertyStopsTheStart() {
+    void invalidPropertyFailsStartup() {
         LockContext.with()
                 .withPropertyValues("coordination.locks.names.exports.permits=0")
                 .run(app -> assertThat(app)
@@ -132,7 +132,7 @@ class PermitsSettingTests {
         void run() {}
     }
 
-    static class Wrong {
+    static class InvalidPermits {
         @WithLock(permits = 0)
         void none() {}
 

@@ -27,7 +27,7 @@ class ProxyCreationTests {
     private static final boolean ASPECTJ = Boolean.getBoolean("coordination.test.aspectj");
 
     @Test
-    void aspectJIsOnTheClassPathExactlyWhenTheBuildSaysSo() {
+    void aspectJPresenceMatchesBuildConfiguration() {
         assertThat(ClassUtils.isPresent("org.aspectj.weaver.Advice", null)).isEqualTo(ASPECTJ);
         LockContext.with(Till.class).run(app -> {
             Object creator = app.getBean(AopConfigUtils.AUTO_PROXY_CREATOR_BEAN_NAME);
@@ -37,7 +37,7 @@ class ProxyCreationTests {
     }
 
     @Test
-    void theMethodRunsUnderTheLock() {
+    void methodRunsUnderLock() {
         LockContext.with(Till.class).run(app -> {
             assertThat(app.getBean(Till.class).heldInside()).isTrue();
             assertThat(app.getBean(DistributedLockManager.class).locks()).isEmpty();
@@ -45,20 +45,20 @@ class ProxyCreationTests {
     }
 
     @Test
-    void theMethodRunsUnderTheLockWhenSpringIsToldNotToMakeProxies() {
+    void methodRunsUnderLockWithAutoProxyingDisabled() {
         LockContext.with(Till.class)
                 .withPropertyValues("spring.aop.auto=false")
                 .run(app -> assertThat(app.getBean(Till.class).heldInside()).isTrue());
     }
 
     @Test
-    void theMethodRunsUnderTheLockInALazyBean() {
+    void methodRunsUnderLockInLazyBean() {
         LockContext.with(LazyTill.class)
                 .run(app -> assertThat(app.getBean(LazyTill.class).heldInside()).isTrue());
     }
 
     @Test
-    void theMethodRunsUnderTheLockWhenAllBeansAreLazy() {
+    void methodRunsUnderLockWithLazyInitialization() {
         LockContext.with(Till.class)
                 .withInitializer(app -> app.addBeanFactoryPostProcessor(
                         new org.springframework.boot.LazyInitializationBeanFactoryPostProcessor()))
@@ -66,17 +66,17 @@ class ProxyCreationTests {
     }
 
     @Test
-    void theMethodRunsUnderTheLockWithoutTransactionsOrReactor() {
-        byInterfaces()
+    void methodRunsUnderLockWithoutTransactionsOrReactor() {
+        withInterfaceProxies()
                 .withClassLoader(new FilteredClassLoader("org.springframework.transaction", "reactor"))
                 .run(app -> {
                     assertThat(app).hasNotFailed().doesNotHaveBean("coordinationCommitCheckRegistrar");
-                    assertThat(app.getBean(Counter.class).annotatedHere()).isTrue();
+                    assertThat(app.getBean(Counter.class).annotatedOnClass()).isTrue();
                 });
     }
 
     @Test
-    void anOperationRunsWithoutTransactionsOrReactor() {
+    void operationRunsWithoutTransactionsOrReactor() {
         // ContextRegistry detects Reactor when it is loaded, once for all tests in this JVM
         assertThat(ContextRegistry.getInstance()).isNotNull();
         OperationContexts.with(SynchronousOperationTests.Clerk.class)
@@ -88,31 +88,31 @@ class ProxyCreationTests {
     }
 
     @Test
-    void anAnnotatedInterfaceMethodRunsUnderTheLockBehindAProxyOfInterfaces() {
-        byInterfaces().run(app -> {
+    void interfaceAnnotationWorksWithJdkProxy() {
+        withInterfaceProxies().run(app -> {
             Counter counter = app.getBean(Counter.class);
             assertThat(AopUtils.isJdkDynamicProxy(counter)).isTrue();
-            assertThat(counter.annotatedThere()).isTrue();
+            assertThat(counter.annotatedOnInterface()).isTrue();
         });
     }
 
     @Test
-    void anAnnotatedClassMethodRunsUnderTheLockBehindAProxyOfInterfaces() {
-        byInterfaces()
+    void classAnnotationWorksWithJdkProxy() {
+        withInterfaceProxies()
                 .run(app ->
-                        assertThat(app.getBean(Counter.class).annotatedHere()).isTrue());
+                        assertThat(app.getBean(Counter.class).annotatedOnClass()).isTrue());
     }
 
     @Test
-    void anAnnotatedInterfaceMethodRunsUnderTheLockBehindAProxyOfTheClass() {
+    void interfaceAnnotationWorksWithClassProxy() {
         LockContext.with(LockedCounter.class).run(app -> {
             assertThat(AopUtils.isCglibProxy(app.getBean(Counter.class))).isTrue();
-            assertThat(app.getBean(Counter.class).annotatedThere()).isTrue();
+            assertThat(app.getBean(Counter.class).annotatedOnInterface()).isTrue();
         });
     }
 
     @Test
-    void theAdviceIsOfTheInfrastructureAndLiesAroundTransactions() {
+    void advisorIsInfrastructureAndWrapsTransactions() {
         LockContext.with(Till.class).run(app -> {
             String name = app.getBeanNamesForType(AnnotatedMethodAdvisor.class)[0];
             assertThat(app.getBeanFactory().getBeanDefinition(name).getRole())
@@ -125,14 +125,14 @@ class ProxyCreationTests {
     }
 
     @Test
-    void aLockWithoutANameIsNamedAfterTheInterfaceWhereThereIsNoClass() {
+    void defaultLockNameFallsBackToTheInterface() {
         LockContext.with(Warehouses.class)
                 .run(app -> assertThat(app.getBeansOfType(Warehouse.class).values())
                         .hasSize(2)
                         .allSatisfy(warehouse -> assertThat(warehouse.book()).isEqualTo("Warehouse.book")));
     }
 
-    private static ApplicationContextRunner byInterfaces() {
+    private static ApplicationContextRunner withInterfaceProxies() {
         return LockContext.with(LockedCounter.class).withPropertyValues("spring.aop.proxy-target-class=false");
     }
 
@@ -193,9 +193,9 @@ class ProxyCreationTests {
     public interface Counter {
 
         @WithLock("counter")
-        boolean annotatedThere();
+        boolean annotatedOnInterface();
 
-        boolean annotatedHere();
+        boolean annotatedOnClass();
     }
 
     static class LockedCounter implements Counter {
@@ -207,13 +207,13 @@ class ProxyCreationTests {
         }
 
         @Override
-        public boolean annotatedThere() {
+        public boolean annotatedOnInterface() {
             return isHeld(locks, "counter");
         }
 
         @Override
         @WithLock("counter")
-        public boolean annotatedHere() {
+        public boolean annotatedOnClass() {
             return isHeld(locks, "counter");
         }
     }

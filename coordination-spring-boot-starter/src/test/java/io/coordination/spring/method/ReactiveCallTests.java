@@ -30,23 +30,23 @@ import reactor.test.StepVerifier;
 
 class ReactiveCallTests {
 
-    private static final Duration LONG = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     @Test
-    void nothingIsAcquiredBeforeTheSubscription() {
+    void lockIsNotAcquiredBeforeSubscription() {
         run((feed, locks, time) -> {
             AtomicInteger calls = new AtomicInteger();
             Mono<Integer> mono = feed.mono(() -> Mono.fromSupplier(calls::incrementAndGet));
-            try (Lease elsewhere = locks.acquire(Resource.named("feed"))) {
-                elsewhere.ensureHeld();
+            try (Lease otherLease = locks.acquire(Resource.named("feed"))) {
+                otherLease.ensureHeld();
                 assertThat(calls).hasValue(0);
             }
-            assertThat(mono.block(LONG)).isEqualTo(1);
+            assertThat(mono.block(TIMEOUT)).isEqualTo(1);
         });
     }
 
     @Test
-    void everySubscriptionIsARunOfTheMethodUnderALeaseOfItsOwn() {
+    void eachSubscriptionRunsTheMethodUnderItsOwnLease() {
         run((feed, locks, time) -> {
             List<Long> tokens = new CopyOnWriteArrayList<>();
             AtomicInteger calls = new AtomicInteger();
@@ -57,21 +57,21 @@ class ReactiveCallTests {
                     return Flux.just(call, call);
                 });
             });
-            assertThat(flux.collectList().block(LONG)).containsExactly(1, 1);
-            assertThat(flux.collectList().block(LONG)).containsExactly(2, 2);
+            assertThat(flux.collectList().block(TIMEOUT)).containsExactly(1, 1);
+            assertThat(flux.collectList().block(TIMEOUT)).containsExactly(2, 2);
             assertThat(tokens).hasSize(2).doesNotHaveDuplicates();
             assertThat(locks.locks()).isEmpty();
         });
     }
 
     @Test
-    void theLockIsReleasedBeforeTheEndIsTold() {
+    void lockIsReleasedBeforeCompletionIsSignaled() {
         run((feed, locks, time) -> {
             AtomicInteger heldInside = new AtomicInteger();
             Supplier<Integer> held = () -> locks.locks().size();
             assertThat(feed.mono(() -> Mono.fromSupplier(held).doOnNext(heldInside::set))
                             .map(value -> held.get())
-                            .block(LONG))
+                            .block(TIMEOUT))
                     .isZero();
             assertThat(heldInside).hasValue(1);
             StepVerifier.create(feed.flux(() -> Flux.range(0, 2)).concatWith(Mono.fromSupplier(held)))
@@ -81,7 +81,7 @@ class ReactiveCallTests {
     }
 
     @Test
-    void anErrorReleasesTheLock() {
+    void errorReleasesTheLock() {
         run((feed, locks, time) -> {
             StepVerifier.create(feed.mono(() -> Mono.error(new IllegalStateException("own"))))
                     .verifyErrorMessage("own");
@@ -101,7 +101,7 @@ class ReactiveCallTests {
             assertThat(locks.locks()).hasSize(1);
             mono.dispose();
             assertThat(locks.locks()).isEmpty();
-            assertThat(feed.flux(() -> Flux.range(0, 100)).take(1).collectList().block(LONG))
+            assertThat(feed.flux(() -> Flux.range(0, 100)).take(1).collectList().block(TIMEOUT))
                     .containsExactly(0);
             assertThat(locks.locks()).isEmpty();
         });
@@ -110,8 +110,8 @@ class ReactiveCallTests {
     @Test
     void cancellationEndsTheWait() {
         run((feed, locks, time) -> {
-            try (Lease elsewhere = locks.acquire(Resource.named("feed"))) {
-                elsewhere.ensureHeld();
+            try (Lease otherLease = locks.acquire(Resource.named("feed"))) {
+                otherLease.ensureHeld();
                 Disposable waiting = feed.waiting(() -> Mono.just(1)).subscribe();
                 assertThat(waiting(locks)).isEqualTo(1);
                 waiting.dispose();
@@ -122,17 +122,17 @@ class ReactiveCallTests {
     }
 
     @Test
-    void aGrantThatCrossesACancellationIsGivenBack() {
+    void grantRacingWithCancellationIsReleased() {
         run((feed, locks, time) -> {
             for (int i = 0; i < 300; i++) {
-                Lease elsewhere = locks.acquire(Resource.named("feed"));
+                Lease otherLease = locks.acquire(Resource.named("feed"));
                 Disposable waiting = feed.waiting(Mono::never).subscribe();
-                CountDownLatch both = new CountDownLatch(2);
+                CountDownLatch bothReady = new CountDownLatch(2);
                 Disposable release = Schedulers.parallel().schedule(() -> {
-                    meet(both);
-                    elsewhere.close();
+                    rendezvous(bothReady);
+                    otherLease.close();
                 });
-                meet(both);
+                rendezvous(bothReady);
                 waiting.dispose();
                 await().pollDelay(Duration.ZERO)
                         .pollInterval(Duration.ofMillis(1))
@@ -146,43 +146,43 @@ class ReactiveCallTests {
     void waitingBlocksNoThread() {
         run((feed, locks, time) -> {
             AtomicReference<Object> result = new AtomicReference<>();
-            Lease elsewhere = locks.acquire(Resource.named("feed"));
+            Lease otherLease = locks.acquire(Resource.named("feed"));
             feed.waiting(() -> Mono.just(1)).subscribe(result::set);
             assertThat(result.get()).isNull();
-            elsewhere.close();
+            otherLease.close();
             await().until(() -> result.get() != null);
         });
     }
 
     @Test
-    void aMethodWithinTheSameSubscriptionMayUseTheSameLock() {
+    void nestedMethodInSameSubscriptionCanReenter() {
         run((feed, locks, time) -> {
             Mono<Boolean> nested = feed.mono(() -> Mono.deferContextual(outer -> feed.mono(() ->
                             Mono.deferContextual(inner -> Mono.just(inner.get(Lease.class)
                                     .token()
                                     .equals(outer.get(Lease.class).token()))))
                     .publishOn(Schedulers.parallel())));
-            assertThat(nested.block(LONG)).isTrue();
+            assertThat(nested.block(TIMEOUT)).isTrue();
             assertThat(locks.locks()).isEmpty();
         });
     }
 
     @Test
-    void theLeaseInTheContextGivesNoRightToReenter() {
+    void leaseInContextDoesNotAllowReentry() {
         run((feed, locks, time) -> {
-            Lease elsewhere = locks.acquire(Resource.named("feed"));
+            Lease otherLease = locks.acquire(Resource.named("feed"));
             StepVerifier.create(
-                            feed.mono(() -> Mono.just(1)).contextWrite(context -> context.put(Lease.class, elsewhere)))
+                            feed.mono(() -> Mono.just(1)).contextWrite(context -> context.put(Lease.class, otherLease)))
                     .verifyError(LockNotAcquiredException.class);
-            elsewhere.close();
+            otherLease.close();
         });
     }
 
     @Test
-    void aBusyLockFailsOrSkipsAsAskedFor() {
+    void busyLockFailsOrSkipsAsConfigured() {
         run((feed, locks, time) -> {
-            try (Lease elsewhere = locks.acquire(Resource.named("feed"))) {
-                elsewhere.ensureHeld();
+            try (Lease otherLease = locks.acquire(Resource.named("feed"))) {
+                otherLease.ensureHeld();
                 StepVerifier.create(feed.mono(() -> Mono.just(1))).verifyError(LockNotAcquiredException.class);
                 StepVerifier.create(feed.skippedMono()).verifyComplete();
                 StepVerifier.create(feed.skippedFlux()).verifyComplete();
@@ -193,27 +193,27 @@ class ReactiveCallTests {
     }
 
     @Test
-    void aLostLeaseFailsThePublisherWhenItEnds() {
+    void lostLeaseFailsThePublisherOnCompletion() {
         run((feed, locks, time) -> {
-            StepVerifier.create(feed.mono(() -> losing(time).thenReturn(1))).verifyError(LeaseLostException.class);
-            StepVerifier.create(feed.flux(() -> losing(time).thenMany(Flux.just(1, 2))))
+            StepVerifier.create(feed.mono(() -> loseLease(time).thenReturn(1))).verifyError(LeaseLostException.class);
+            StepVerifier.create(feed.flux(() -> loseLease(time).thenMany(Flux.just(1, 2))))
                     .expectNext(1, 2)
                     .verifyError(LeaseLostException.class);
         });
     }
 
     @Test
-    void anErrorOfThePublisherGoesBeforeTheLossOfTheLease() {
+    void publisherErrorTakesPrecedenceOverLeaseLoss() {
         run((feed, locks, time) -> assertThatThrownBy(() -> feed.mono(
-                                () -> losing(time).then(Mono.error(new IllegalStateException("own"))))
-                        .block(LONG))
+                                () -> loseLease(time).then(Mono.error(new IllegalStateException("own"))))
+                        .block(TIMEOUT))
                 .hasMessage("own")
                 .satisfies(
-                        own -> assertThat(own.getSuppressed()).hasAtLeastOneElementOfType(LeaseLostException.class)));
+                        failure -> assertThat(failure.getSuppressed()).hasAtLeastOneElementOfType(LeaseLostException.class)));
     }
 
     @Test
-    void aLostLeaseEndsThePublisherAtOnceWhereAskedFor() {
+    void lostLeaseCancelsThePublisherWithOnLostInterrupt() {
         run((feed, locks, time) -> {
             AtomicReference<Lease> lease = new AtomicReference<>();
             AtomicInteger cancelled = new AtomicInteger();
@@ -224,24 +224,24 @@ class ReactiveCallTests {
                     .doOnCancel(cancelled::incrementAndGet);
             StepVerifier.create(feed.interruptedMono(() -> endless))
                     .expectSubscription()
-                    .then(() -> time.lose(lease.get()))
+                    .then(() -> time.expire(lease.get()))
                     .expectError(LeaseLostException.class)
-                    .verify(LONG);
+                    .verify(TIMEOUT);
             assertThat(cancelled).hasValue(1);
             StepVerifier.create(feed.interruptedFlux(() -> Flux.just(1).concatWith(endless)))
                     .expectNext(1)
-                    .then(() -> time.lose(lease.get()))
+                    .then(() -> time.expire(lease.get()))
                     .expectError(LeaseLostException.class)
-                    .verify(LONG);
+                    .verify(TIMEOUT);
             assertThat(cancelled).hasValue(2);
             assertThat(locks.locks()).isEmpty();
         });
     }
 
-    private static Mono<LeaseState> losing(JumpingTime time) {
+    private static Mono<LeaseState> loseLease(JumpingTime time) {
         return Mono.deferContextual(context -> {
             Lease lease = context.get(Lease.class);
-            time.lose(lease);
+            time.expire(lease);
             return Mono.just(lease.state());
         });
     }
@@ -250,9 +250,9 @@ class ReactiveCallTests {
         return locks.locks().stream().mapToInt(LockStatus::waiting).sum();
     }
 
-    private static void meet(CountDownLatch both) {
-        both.countDown();
-        while (both.getCount() > 0) {
+    private static void rendezvous(CountDownLatch bothReady) {
+        bothReady.countDown();
+        while (bothReady.getCount() > 0) {
             Thread.onSpinWait();
         }
     }

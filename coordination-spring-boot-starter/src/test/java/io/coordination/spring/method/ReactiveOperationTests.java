@@ -31,27 +31,27 @@ import reactor.core.scheduler.Schedulers;
 @ExtendWith(OutputCaptureExtension.class)
 class ReactiveOperationTests {
 
-    private static final Duration LONG = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final Sinks.One<String> work = Sinks.one();
     private final Sinks.Many<String> values = Sinks.many().unicast().onBackpressureBuffer();
 
     @Test
-    void nothingHappensBeforeASubscriptionAndEachIsAnOperationOfItsOwn() {
+    void eachSubscriptionIsASeparateOperation() {
         run((feed, executor) -> {
             List<String> ids = new CopyOnWriteArrayList<>();
             Mono<String> mono = feed.mono("a", () -> operation(executor, ids).thenReturn("value"));
             assertThat(executor.operations()).isEmpty();
             assertThat(ids).isEmpty();
-            assertThat(mono.block(LONG)).isEqualTo("value");
-            assertThat(mono.block(LONG)).isEqualTo("value");
+            assertThat(mono.block(TIMEOUT)).isEqualTo("value");
+            assertThat(mono.block(TIMEOUT)).isEqualTo("value");
             assertThat(ids).hasSize(2).doesNotHaveDuplicates();
-            assertThat(feed.mono("a", Mono::empty).blockOptional(LONG)).isEmpty();
+            assertThat(feed.mono("a", Mono::empty).blockOptional(TIMEOUT)).isEmpty();
         });
     }
 
     @Test
-    void theSubscriberDoesNotWaitAndTheTurnIsHeldUntilTheEnd() {
+    void turnIsHeldUntilTerminationWithoutBlocking() {
         run((feed, executor) -> {
             List<String> inside = new CopyOnWriteArrayList<>();
             List<String> seen = new CopyOnWriteArrayList<>();
@@ -69,11 +69,11 @@ class ReactiveOperationTests {
     }
 
     @Test
-    void valuesOfAFluxArePassedOnAsTheyComeAndAsManyAsAreAskedFor() {
+    void fluxStreamsValuesWithBackpressure() {
         run((feed, executor) -> {
-            AtomicInteger made = new AtomicInteger();
+            AtomicInteger emitted = new AtomicInteger();
             Flux<String> flux =
-                    feed.flux("a", () -> Flux.range(1, 1000).doOnNext(made::set).map(String::valueOf));
+                    feed.flux("a", () -> Flux.range(1, 1000).doOnNext(emitted::set).map(String::valueOf));
             List<String> seen = new CopyOnWriteArrayList<>();
             var subscriber = new reactor.core.publisher.BaseSubscriber<String>() {
                 @Override
@@ -88,7 +88,7 @@ class ReactiveOperationTests {
             };
             flux.subscribe(subscriber);
             await().untilAsserted(() -> assertThat(seen).containsExactly("1", "2"));
-            assertThat(made).hasValue(2);
+            assertThat(emitted).hasValue(2);
             assertThat(executor.counts().running()).isEqualTo(1);
             subscriber.cancel();
             await().until(() -> executor.operations().isEmpty());
@@ -97,23 +97,23 @@ class ReactiveOperationTests {
     }
 
     @Test
-    void anErrorComesAfterTheRollback() {
+    void errorIsSignaledAfterRollback() {
         run((feed, executor) -> {
             assertThatThrownBy(() -> feed.mono("a", () -> Mono.error(new IOException("mono failed")))
                             .doOnError(failure -> feed.notes().add("notified"))
-                            .block(LONG))
+                            .block(TIMEOUT))
                     .hasRootCauseMessage("mono failed");
             assertThatThrownBy(() -> feed.flux(
                                     "b",
                                     () -> Flux.concat(Flux.just("value"), Flux.error(new IOException("flux failed"))))
                             .doOnNext(feed.notes()::add)
                             .doOnError(failure -> feed.notes().add("notified"))
-                            .blockLast(LONG))
+                            .blockLast(TIMEOUT))
                     .hasRootCauseMessage("flux failed");
             assertThatThrownBy(() -> feed.mono("c", () -> {
                                 throw new IllegalStateException("thrown");
                             })
-                            .block(LONG))
+                            .block(TIMEOUT))
                     .hasMessage("thrown");
             assertThat(feed.notes())
                     .containsExactly("undone a FAILED", "notified", "value", "undone b FAILED", "notified", "undone c FAILED");
@@ -121,7 +121,7 @@ class ReactiveOperationTests {
     }
 
     @Test
-    void aTimeOutCancelsTheWork() {
+    void timeoutCancelsTheWork() {
         // Advance the clock only after the work has started
         OperationContexts.with(VirtualTime.class, Feed.class).run(app -> {
             Feed feed = app.getBean(Feed.class);
@@ -134,9 +134,9 @@ class ReactiveOperationTests {
                     .doOnRequest(any -> time.advance(Duration.ofMillis(50)))
                     .doOnCancel(() -> feed.notes().add("flux cancelled"));
 
-            assertThatThrownBy(() -> feed.briefMono(() -> mono).block(LONG))
+            assertThatThrownBy(() -> feed.briefMono(() -> mono).block(TIMEOUT))
                     .isInstanceOf(OperationTimeoutException.class);
-            assertThatThrownBy(() -> feed.briefFlux(() -> flux).blockLast(LONG))
+            assertThatThrownBy(() -> feed.briefFlux(() -> flux).blockLast(TIMEOUT))
                     .isInstanceOf(OperationTimeoutException.class);
             await().until(() -> executor.operations().isEmpty());
             assertThat(feed.notes()).containsExactly("mono cancelled", "undone", "flux cancelled", "undone");
@@ -145,7 +145,7 @@ class ReactiveOperationTests {
 
     /** Documents a limitation: Reactor does not signal when such work ends. */
     @Test
-    void aBlockingCallThatIgnoresTheCancellationIsUndoneWhileItGoesOn() {
+    void uninterruptibleCallIsRolledBackWhileStillRunning() {
         run((feed, executor) -> {
             CountDownLatch release = new CountDownLatch(1);
             CountDownLatch inside = new CountDownLatch(1);
@@ -181,7 +181,7 @@ class ReactiveOperationTests {
     }
 
     @Test
-    void cancellingTheSubscriptionCancelsTheOperationAndTheWork(CapturedOutput output) {
+    void cancelingSubscriptionCancelsOperationAndWork(CapturedOutput output) {
         run((feed, executor) -> {
             Disposable mono = feed.mono(
                             "a",
@@ -203,7 +203,7 @@ class ReactiveOperationTests {
     }
 
     @Test
-    void aSubscriptionThatIsCancelledBeforeItsTurnNeverRuns(CapturedOutput output) {
+    void subscriptionCanceledBeforeItsTurnNeverRuns(CapturedOutput output) {
         run((feed, executor) -> {
             Disposable first = feed.mono("a", work::asMono).subscribe();
             await().until(() -> executor.counts().running() == 1);
@@ -223,17 +223,17 @@ class ReactiveOperationTests {
     }
 
     @Test
-    void aPublisherWithinAPublisherRunsInTheTurnOfTheOuterOneAndIsUndoneWithIt() {
+    void nestedPublisherIsRolledBackWithOuterOperation() {
         run((feed, executor) -> {
             assertThatThrownBy(() -> feed.mono(
                                     "outer",
-                                    () -> feed.byProxy()
+                                    () -> feed.proxy()
                                             .mono(
                                                     "inner",
                                                     () -> Mono.just("value").delayElement(Duration.ofMillis(1)))
-                                            .thenMany(feed.byProxy().flux("values", () -> Flux.just("x")))
+                                            .thenMany(feed.proxy().flux("values", () -> Flux.just("x")))
                                             .then(Mono.error(new IOException("outer failed"))))
-                            .block(LONG))
+                            .block(TIMEOUT))
                     .hasRootCauseMessage("outer failed");
             assertThat(feed.notes())
                     .containsExactly("undone outer FAILED", "undone values OUTER_FAILED", "undone inner OUTER_FAILED");
@@ -241,30 +241,30 @@ class ReactiveOperationTests {
     }
 
     @Test
-    void aPublisherThatASynchronousOperationWaitsForRunsInItsTurn() {
+    void publisherAwaitedBySynchronousOperationSharesItsTurn() {
         run((feed, executor) -> assertThat(feed.blocking(() ->
-                        feed.byProxy().mono("inner", () -> Mono.just("value")).block(LONG)))
+                        feed.proxy().mono("inner", () -> Mono.just("value")).block(TIMEOUT)))
                 .isEqualTo("value"));
     }
 
     @Test
-    void aPublisherWhoseOuterOperationIsOverHasATurnOfItsOwn() {
+    void publisherGetsOwnTurnAfterOuterOperationEnds() {
         run((feed, executor) -> {
-            AtomicReference<OperationContext> kept = new AtomicReference<>();
+            AtomicReference<OperationContext> outerContext = new AtomicReference<>();
             feed.mono("outer", () -> {
-                        kept.set(executor.current().orElseThrow());
+                        outerContext.set(executor.current().orElseThrow());
                         return Mono.just("over");
                     })
-                    .block(LONG);
+                    .block(TIMEOUT);
             assertThat(feed.mono("late", () -> Mono.just("own turn"))
-                            .contextWrite(context -> context.put(OperationContext.class, kept.get()))
-                            .block(LONG))
+                            .contextWrite(context -> context.put(OperationContext.class, outerContext.get()))
+                            .block(TIMEOUT))
                     .isEqualTo("own turn");
         });
     }
 
     @Test
-    void anInnerPublisherWithAKeyDoesNotBlockTheSubscriber() {
+    void nestedPublisherWithKeyDoesNotBlockSubscriber() {
         run((feed, executor) -> {
             // These are subscribed to in order, so the key holder can finish only if the waiter does not block the
             // subscriber
@@ -272,12 +272,12 @@ class ReactiveOperationTests {
             Mono<String> waiter = feed.keyed("k", () -> Mono.just("keyed"));
             Mono<Sinks.EmitResult> end = Mono.fromCallable(() -> work.tryEmitValue("first"));
             Mono<String> all = Mono.zip(holder, waiter, end).map(each -> each.getT1() + " " + each.getT2());
-            assertThat(feed.mono("outer", () -> all).block(LONG)).isEqualTo("first keyed");
+            assertThat(feed.mono("outer", () -> all).block(TIMEOUT)).isEqualTo("first keyed");
         });
     }
 
     @Test
-    void innerPublishersOfOneKeyDoNotOverlap() {
+    void nestedPublishersWithSameKeyDoNotOverlap() {
         run((feed, executor) -> {
             Supplier<Mono<String>> part = () -> Mono.just("part")
                     .doOnNext(value -> feed.notes().add("begins"))
@@ -286,16 +286,16 @@ class ReactiveOperationTests {
             feed.mono(
                             "outer",
                             () -> Mono.zip(
-                                            feed.byProxy().keyed("k", part),
-                                            feed.byProxy().keyed("k", part))
+                                            feed.proxy().keyed("k", part),
+                                            feed.proxy().keyed("k", part))
                                     .map(Object::toString))
-                    .block(LONG);
+                    .block(TIMEOUT);
             assertThat(feed.notes()).containsExactly("begins", "ends", "begins", "ends");
         });
     }
 
     @Test
-    void aFailedMonoIsTriedAgain() {
+    void failedMonoIsRetried() {
         run((feed, executor) -> {
             AtomicInteger attempts = new AtomicInteger();
             assertThat(feed.retried(() -> Mono.fromCallable(() -> {
@@ -304,38 +304,38 @@ class ReactiveOperationTests {
                                 }
                                 return "third";
                             }))
-                            .block(LONG))
+                            .block(TIMEOUT))
                     .isEqualTo("third");
         });
     }
 
     @Test
-    void whatTheSubscriberHasAroundItReachesTheMethodAndItsRollback() {
+    void subscriberContextReachesMethodAndRollback() {
         run((feed, executor) -> {
             assertThatThrownBy(() -> feed.contextual()
                             .contextWrite(context -> context.put("user", "ann"))
-                            .block(LONG))
+                            .block(TIMEOUT))
                     .hasRootCauseMessage("failed for ann");
             assertThat(feed.notes()).containsExactly("undone for ann");
         });
     }
 
     @Test
-    void aRefusalReachesTheSubscriber() {
+    void rejectionReachesSubscriber() {
         run((feed, executor) -> {
             executor.shutDown().join();
-            assertThatThrownBy(() -> feed.mono("a", () -> Mono.just("ran")).block(LONG))
+            assertThatThrownBy(() -> feed.mono("a", () -> Mono.just("ran")).block(TIMEOUT))
                     .isInstanceOf(io.coordination.operation.OperationRejectedException.class);
-            assertThatThrownBy(() -> feed.flux("a", () -> Flux.just("ran")).blockLast(LONG))
+            assertThatThrownBy(() -> feed.flux("a", () -> Flux.just("ran")).blockLast(TIMEOUT))
                     .isInstanceOf(io.coordination.operation.OperationRejectedException.class);
         });
     }
 
     private static Mono<Void> operation(AtomicOperationExecutor executor, List<String> ids) {
-        String around = executor.current().orElseThrow().id();
+        String currentId = executor.current().orElseThrow().id();
         return Mono.deferContextual(context -> {
             OperationContext operation = context.get(OperationContext.class);
-            assertThat(operation.id()).isEqualTo(around);
+            assertThat(operation.id()).isEqualTo(currentId);
             ids.add(operation.id());
             return Mono.empty();
         });
@@ -363,7 +363,7 @@ class ReactiveOperationTests {
             return notes;
         }
 
-        Feed byProxy() {
+        Feed proxy() {
             return self.getObject();
         }
 

@@ -23,7 +23,7 @@ import reactor.core.publisher.Mono;
 class RollbackMethodTests {
 
     @Test
-    void theRollbackGetsTheArgumentsOfTheCallAndWhyItRuns() {
+    void rollbackReceivesArgumentsAndReason() {
         OperationContexts.with(Till.class).run(app -> {
             Till till = app.getBean(Till.class);
             assertThatThrownBy(() -> till.withArguments("a", 1)).hasMessage("failed a");
@@ -37,7 +37,7 @@ class RollbackMethodTests {
     }
 
     @Test
-    void aMethodThatSucceedsIsNotUndone() {
+    void successfulMethodIsNotRolledBack() {
         OperationContexts.with(Till.class).run(app -> {
             assertThat(app.getBean(Till.class).succeeds("a")).isEqualTo("a");
             assertThat(app.getBean(Till.class).notes()).isEmpty();
@@ -45,10 +45,10 @@ class RollbackMethodTests {
     }
 
     @Test
-    void theRollbackIsTriedAgainAndItsFailureDoesNotHideThatOfTheMethod() {
+    void failingRollbackIsRetriedAndDoesNotHideOriginalFailure() {
         OperationContexts.with(Till.class).run(app -> {
             Till till = app.getBean(Till.class);
-            assertThatThrownBy(() -> till.undoneAtLast("a")).hasMessage("failed a");
+            assertThatThrownBy(() -> till.undoneOnSecondAttempt("a")).hasMessage("failed a");
             assertThat(till.notes()).containsExactly("attempt 1", "attempt 2");
             assertThatThrownBy(() -> till.neverUndone("b"))
                     .hasMessage("failed b")
@@ -58,7 +58,7 @@ class RollbackMethodTests {
     }
 
     @Test
-    void aRollbackThatReturnsAStageOrAMonoIsAwaited() {
+    void asynchronousRollbackIsAwaited() {
         OperationContexts.with(Till.class).run(app -> {
             Till till = app.getBean(Till.class);
             assertThatThrownBy(() -> till.undoneByStage("a")).hasMessage("failed a");
@@ -71,7 +71,7 @@ class RollbackMethodTests {
     }
 
     @Test
-    void aMethodOfAnotherBeanIsUndoneWithTheOuterOneInReverseOrder() {
+    void nestedOperationsAreRolledBackInReverseOrder() {
         OperationContexts.with(Till.class, Order.class).run(app -> {
             assertThatThrownBy(() -> app.getBean(Order.class).failsAfter("1", "2"))
                     .hasMessage("order failed");
@@ -82,24 +82,24 @@ class RollbackMethodTests {
     }
 
     @Test
-    void theRollbackHasATransactionOfItsOwnAfterThatOfTheMethod() {
+    void rollbackRunsInItsOwnTransaction() {
         OperationContexts.withDatabaseAnd(Account.class).run(app -> {
             app.getBean(JdbcTemplate.class).execute("create table entry (text varchar(80))");
             Account account = app.getBean(Account.class);
             assertThatThrownBy(() -> account.transfer("x")).hasMessage("failed x");
             assertThat(account.entries()).containsExactly("undone x in undo");
-            assertThatThrownBy(() -> account.transferUndoneInPrivate("y")).hasMessage("failed y");
+            assertThatThrownBy(() -> account.transferUndoneByPrivateMethod("y")).hasMessage("failed y");
             assertThat(account.entries()).containsExactly("undone x in undo", "undone y in null");
-            assertThatThrownBy(() -> account.transferUndoneAbove("z")).hasMessage("failed z");
+            assertThatThrownBy(() -> account.transferUndoneInSuperclass("z")).hasMessage("failed z");
             assertThat(account.entries()).last().isEqualTo("undone z in undoAbove");
         });
     }
 
     @Test
-    void behindAProxyOfInterfacesTheRollbackHasItsAdviceIfAnInterfaceHasIt() {
-        ApplicationContextRunner byInterfaces = OperationContexts.withDatabaseAnd(Ledger.class)
+    void jdkProxyAdvisesRollbackOnlyIfDeclaredOnInterface() {
+        ApplicationContextRunner withJdkProxies = OperationContexts.withDatabaseAnd(Ledger.class)
                 .withPropertyValues("spring.aop.proxy-target-class=false");
-        byInterfaces.run(app -> {
+        withJdkProxies.run(app -> {
             Book book = app.getBean(Book.class);
             assertThat(AopUtils.isJdkDynamicProxy(book)).isTrue();
             assertThatThrownBy(book::writeUndoneByInterface).hasMessage("failed");
@@ -109,7 +109,7 @@ class RollbackMethodTests {
     }
 
     @Test
-    void aFinalRollbackMethodRunsOnTheTarget() {
+    void finalRollbackMethodRunsOnTarget() {
         OperationContexts.with(Till.class).run(app -> {
             Till till = app.getBean(Till.class);
             assertThatThrownBy(() -> till.undoneByFinal("a")).hasMessage("failed a");
@@ -177,7 +177,7 @@ class RollbackMethodTests {
         }
 
         @AtomicOperation(rollback = "undoSecondTime")
-        void undoneAtLast(String id) throws IOException {
+        void undoneOnSecondAttempt(String id) throws IOException {
             throw new IOException("failed " + id);
         }
 
@@ -263,11 +263,11 @@ class RollbackMethodTests {
         }
     }
 
-    static class AboveAccount {
+    static class BaseAccount {
 
         final JdbcTemplate jdbc;
 
-        AboveAccount(JdbcTemplate jdbc) {
+        BaseAccount(JdbcTemplate jdbc) {
             this.jdbc = jdbc;
         }
 
@@ -284,7 +284,7 @@ class RollbackMethodTests {
         }
     }
 
-    static class Account extends AboveAccount {
+    static class Account extends BaseAccount {
 
         Account(JdbcTemplate jdbc) {
             super(jdbc);
@@ -305,7 +305,7 @@ class RollbackMethodTests {
 
         @AtomicOperation(rollback = "undoInPrivate")
         @Transactional
-        public void transferUndoneInPrivate(String id) {
+        public void transferUndoneByPrivateMethod(String id) {
             note("done " + id);
             throw new IllegalStateException("failed " + id);
         }
@@ -316,7 +316,7 @@ class RollbackMethodTests {
 
         @AtomicOperation(rollback = "undoAbove")
         @Transactional
-        public void transferUndoneAbove(String id) {
+        public void transferUndoneInSuperclass(String id) {
             note("done " + id);
             throw new IllegalStateException("failed " + id);
         }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class SchedulerLockTests {
 
     @Test
-    void whoeverComesWhileAnotherRunsLeavesItOut() {
+    void callIsSkippedWhileLockIsHeld() {
         LockContext.with(Jobs.class).run(app -> {
             try (Lease elsewhere = app.getBean(DistributedLockManager.class).acquire(Resource.named("invoices"))) {
                 elsewhere.ensureHeld();
@@ -25,7 +25,7 @@ class SchedulerLockTests {
     }
 
     @Test
-    void whoeverComesWithinTheMinimumHoldLeavesItOutAsWell() {
+    void callIsSkippedDuringMinimumHold() {
         LockContext.with(Jobs.class).run(app -> {
             Jobs jobs = app.getBean(Jobs.class);
             jobs.sendInvoices();

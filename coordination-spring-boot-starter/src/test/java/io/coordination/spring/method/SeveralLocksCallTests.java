@@ -45,7 +45,7 @@ class SeveralLocksCallTests {
     private static final Resource AUDIT = Resource.named("audit");
 
     @Test
-    void aBlockingCallReentersEachKeyAndFailsIfOneIsLost() {
+    void blockingCallReentersKeysAndFailsIfOneIsLost() {
         run((bank, locks) -> {
             bank.blocking("b", "a", () -> {
                 Lease both = locks.current().orElseThrow();
@@ -62,7 +62,7 @@ class SeveralLocksCallTests {
     }
 
     @Test
-    void aStageHoldsAllLocksUntilItCompletes() {
+    void stageHoldsAllLocksUntilItCompletes() {
         run((bank, locks) -> {
             CompletableFuture<String> work = new CompletableFuture<>();
             CompletableFuture<String> result = bank.stage("a", "b", work);
@@ -77,7 +77,7 @@ class SeveralLocksCallTests {
     }
 
     @Test
-    void aSubscriptionReentersTheKeysOfTheSurroundingOne() {
+    void subscriptionReentersKeysOfEnclosingSubscription() {
         run((bank, locks) -> {
             Mono<Integer> count = Mono.fromSupplier(() -> held(locks).size());
             assertThat(bank.reactive("a", "b", bank.reactive("b", "c", count)).block())
@@ -92,7 +92,7 @@ class SeveralLocksCallTests {
     }
 
     @Test
-    void cancellingAWaitingSubscriptionReleasesItsEarlierLocks() {
+    void cancelingWaitingSubscriptionReleasesAcquiredLocks() {
         run((bank, locks) -> {
             Lease other = locks.acquireAsync(B, LockOptions.defaults()).join();
             Disposable waiting = bank.reactive("a", "b", Mono.just(1)).subscribe();
@@ -104,7 +104,7 @@ class SeveralLocksCallTests {
     }
 
     @Test
-    void anOperationHoldsAllLocksThroughItsRollback() {
+    void operationHoldsAllLocksDuringRollback() {
         run((bank, locks) -> {
             List<Resource> duringRollback = new CopyOnWriteArrayList<>();
             assertThatThrownBy(() -> bank.failingOperation(
@@ -118,7 +118,7 @@ class SeveralLocksCallTests {
     }
 
     @Test
-    void theBusyLockDecidesWhetherTheCallIsSkipped() {
+    void busyLockDeterminesWhetherCallIsSkipped() {
         run((bank, locks) -> {
             Lease audit = locks.acquireAsync(AUDIT, LockOptions.defaults()).join();
             assertThat(bank.audited()).isEmpty();
@@ -132,7 +132,7 @@ class SeveralLocksCallTests {
     }
 
     @Test
-    void theStrictestPolicyForAFailedStoreApplies() {
+    void strictestStoreFailurePolicyApplies() {
         FaultyStore store = new FaultyStore(new LocalLeaseStore(new SystemTimeSource()));
         store.onAcquire(FaultyStore.Fault.REQUEST_LOST);
         OperationContexts.with(Bank.class)
@@ -140,12 +140,12 @@ class SeveralLocksCallTests {
                 .run(app -> {
                     assertThat(app.getBean(Bank.class).proceedsWithoutBoth()).isEqualTo("ran");
                     assertThatExceptionOfType(LockNotAcquiredException.class)
-                            .isThrownBy(app.getBean(Bank.class)::needsOne);
+                            .isThrownBy(app.getBean(Bank.class)::requiresSecondLock);
                 });
     }
 
     @Test
-    void eachLockHasTheSettingsOfItsName() {
+    void eachLockUsesTheSettingsOfItsName() {
         OperationContexts.with(Bank.class)
                 .withPropertyValues("coordination.locks.names.audit.lease=1h")
                 .run(app -> {
@@ -157,7 +157,7 @@ class SeveralLocksCallTests {
     }
 
     @Test
-    void anOuterTransactionKeepsAllLocksAndDoesNotCommitIfOneIsLost() {
+    void outerTransactionDoesNotCommitIfOneLockIsLost() {
         OperationContexts.withDatabaseAnd(Bank.class).run(app -> {
             DistributedLockManager locks = app.getBean(DistributedLockManager.class);
             JdbcTemplate jdbc = app.getBean(JdbcTemplate.class);
@@ -177,7 +177,7 @@ class SeveralLocksCallTests {
     }
 
     @Test
-    void theGuardChecksEachKeyOfTheCurrentLease() {
+    void guardChecksEachKeyOfCurrentLease() {
         OperationContexts.withDatabaseAnd(Bank.class)
                 .withConfiguration(AutoConfigurations.of(JdbcFencingAutoConfiguration.class))
                 .run(app -> {
@@ -266,6 +266,6 @@ class SeveralLocksCallTests {
 
         @WithLock(name = "first", waitAtMost = "0s", onStoreFailure = OnStoreFailure.PROCEED)
         @WithLock("second")
-        public void needsOne() {}
+        public void requiresSecondLock() {}
     }
 }

@@ -23,7 +23,7 @@ import org.springframework.core.annotation.AliasFor;
 class SeveralLocksDeclarationTests {
 
     @Test
-    void allAnnotationsOfAMethodCount() {
+    void allAnnotationsOfAMethodApply() {
         LockContext.with(Bank.class).run(app -> {
             Bank bank = app.getBean(Bank.class);
             assertThat(bank.repeated("b", "a")).containsExactly("account a", "account b");
@@ -39,17 +39,17 @@ class SeveralLocksDeclarationTests {
     void eachElementOfACollectionOrArrayIsALock() {
         LockContext.with(Bank.class).run(app -> {
             Bank bank = app.getBean(Bank.class);
-            assertThat(bank.any(List.of(2, 10, 2L))).containsExactly("account 10", "account 2");
-            assertThat(bank.any(new long[] {2, 1})).containsExactly("account 1", "account 2");
-            assertThat(bank.any(Optional.of(Set.of("b", "B")))).containsExactly("account B", "account b");
+            assertThat(bank.withKeys(List.of(2, 10, 2L))).containsExactly("account 10", "account 2");
+            assertThat(bank.withKeys(new long[] {2, 1})).containsExactly("account 1", "account 2");
+            assertThat(bank.withKeys(Optional.of(Set.of("b", "B")))).containsExactly("account B", "account b");
             assertThat(bank.inline("b", "a")).containsExactly("account a", "account b");
             assertThat(bank.projected(List.of(new Order(2), new Order(1)))).containsExactly("order 1", "order 2");
-            assertThat(bank.withOptionalOnes(List.of())).containsExactly("audit ");
+            assertThat(bank.withOptionalLocks(List.of())).containsExactly("audit ");
         });
     }
 
     @Test
-    void wrongCollectionsAreRefusedBeforeAnythingIsLocked() {
+    void invalidCollectionsAreRejectedBeforeLocking() {
         LockContext.with(Bank.class).run(app -> {
             Bank bank = app.getBean(Bank.class);
             Map<Object, String> refusals = Map.of(
@@ -58,15 +58,15 @@ class SeveralLocksDeclarationTests {
                     List.of("a", " "), "is blank",
                     List.of(List.of("a")), "not a single value",
                     IntStream.rangeClosed(0, 1_000).toArray(), "at most 1000 different resources");
-            refusals.forEach((keys, words) -> assertThatThrownBy(() -> bank.any(keys))
+            refusals.forEach((keys, expectedMessage) -> assertThatThrownBy(() -> bank.withKeys(keys))
                     .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessageContaining(words));
+                    .hasMessageContaining(expectedMessage));
             assertThat(app.getBean(DistributedLockManager.class).locks()).isEmpty();
         });
     }
 
     @Test
-    void theNearestDeclarationReplacesInheritedOnes() {
+    void nearestDeclarationReplacesInheritedDeclarations() {
         LockContext.with(Branch.class).run(app -> {
             Transfers branch = app.getBean(Transfers.class);
             assertThat(branch.inherited("b", "a")).containsExactly("account a", "account b");
@@ -76,8 +76,8 @@ class SeveralLocksDeclarationTests {
     }
 
     @Test
-    void theStartChecksEachAnnotation() {
-        LockContext.with(Wrong.class)
+    void startupValidatesEachAnnotation() {
+        LockContext.with(InvalidDeclarations.class)
                 .run(app -> assertThat(app)
                         .getFailure()
                         .hasMessageContainingAll("#unknown", "\"soon\" is not a duration", "private method"));
@@ -154,7 +154,7 @@ class SeveralLocksDeclarationTests {
         }
 
         @WithLock(name = "account", key = "#keys")
-        List<String> any(Object keys) {
+        List<String> withKeys(Object keys) {
             return held(locks);
         }
 
@@ -170,7 +170,7 @@ class SeveralLocksDeclarationTests {
 
         @WithLock(name = "account", key = "#keys")
         @WithLock("audit")
-        List<String> withOptionalOnes(List<String> keys) {
+        List<String> withOptionalLocks(List<String> keys) {
             return held(locks);
         }
     }
@@ -214,7 +214,7 @@ class SeveralLocksDeclarationTests {
         }
     }
 
-    static class Wrong {
+    static class InvalidDeclarations {
         @WithLock(name = "first", key = "#unknown")
         @WithLock(name = "second", lease = "soon")
         void twoMistakes() {}

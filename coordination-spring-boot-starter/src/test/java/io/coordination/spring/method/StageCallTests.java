@@ -26,7 +26,7 @@ class StageCallTests {
     private final CompletableFuture<String> work = new CompletableFuture<>();
 
     @Test
-    void theLockIsHeldUntilTheStageCompletes() {
+    void lockIsHeldUntilStageCompletes() {
         run((app, jobs, locks) -> {
             CompletableFuture<String> result = jobs.future(() -> {
                 assertThat(locks.current()).isPresent();
@@ -34,16 +34,16 @@ class StageCallTests {
             });
             assertThat(locks.current()).isEmpty();
             assertThat(locks.locks()).hasSize(1);
-            CompletableFuture<Integer> heldThen =
+            CompletableFuture<Integer> heldOnCompletion =
                     result.thenApply(value -> locks.locks().size());
             work.complete("done");
             assertThat(result).isCompletedWithValue("done");
-            assertThat(heldThen).isCompletedWithValue(0);
+            assertThat(heldOnCompletion).isCompletedWithValue(0);
         });
     }
 
     @Test
-    void aFailingStageReleasesTheLock() {
+    void failingStageReleasesLock() {
         run((app, jobs, locks) -> {
             CompletionStage<String> result = jobs.stage(() -> work);
             work.completeExceptionally(new IllegalStateException("own"));
@@ -53,7 +53,7 @@ class StageCallTests {
     }
 
     @Test
-    void aMethodThatThrowsInsteadOfReturningAStageReleasesTheLock() {
+    void throwingMethodReleasesLock() {
         run((app, jobs, locks) -> {
             assertThatThrownBy(() -> jobs.future(() -> {
                         throw new IllegalStateException("own");
@@ -65,7 +65,7 @@ class StageCallTests {
     }
 
     @Test
-    void aMethodThatReturnsNoStageReleasesTheLock() {
+    void nullStageReleasesLock() {
         run((app, jobs, locks) -> {
             assertThat(jobs.future(() -> null)).isNull();
             assertThat(locks.locks()).isEmpty();
@@ -73,7 +73,7 @@ class StageCallTests {
     }
 
     @Test
-    void cancellingTheResultCancelsTheWorkAndReleasesTheLock() {
+    void cancelingResultCancelsWorkAndReleasesLock() {
         run((app, jobs, locks) -> {
             CompletableFuture<String> result = jobs.future(() -> work);
             assertThat(result.cancel(true)).isTrue();
@@ -84,7 +84,7 @@ class StageCallTests {
     }
 
     @Test
-    void cancellingTheResultReleasesTheLockOfWorkThatCannotBeCancelled() {
+    void cancelingResultReleasesLockOfUncancelableWork() {
         run((app, jobs, locks) -> {
             CompletionStage<String> result = jobs.stage(work::minimalCompletionStage);
             assertThat(result.toCompletableFuture().cancel(true)).isTrue();
@@ -93,7 +93,7 @@ class StageCallTests {
     }
 
     @Test
-    void aResultThatIsCompletedFromOutsideLeavesTheLockToTheWork() {
+    void externallyCompletedResultKeepsLockUntilWorkEnds() {
         run((app, jobs, locks) -> {
             CompletableFuture<String> result = jobs.future(() -> work).orTimeout(1, TimeUnit.NANOSECONDS);
             assertThatThrownBy(result::join).isInstanceOf(CompletionException.class);
@@ -104,9 +104,9 @@ class StageCallTests {
     }
 
     @Test
-    void aLostLeaseFailsTheResult() {
+    void lostLeaseFailsResult() {
         run((app, jobs, locks) -> {
-            CompletableFuture<String> result = jobs.future(() -> losingTheLease(app, locks));
+            CompletableFuture<String> result = jobs.future(() -> loseLease(app, locks));
             assertThat(result).isNotDone();
             work.complete("done");
             assertThatThrownBy(result::join).hasCauseInstanceOf(LeaseLostException.class);
@@ -114,9 +114,9 @@ class StageCallTests {
     }
 
     @Test
-    void aFailureOfTheWorkGoesBeforeTheLossOfTheLease() {
+    void workFailureTakesPrecedenceOverLostLease() {
         run((app, jobs, locks) -> {
-            CompletableFuture<String> result = jobs.future(() -> losingTheLease(app, locks));
+            CompletableFuture<String> result = jobs.future(() -> loseLease(app, locks));
             work.completeExceptionally(new IllegalStateException("own"));
             assertThatThrownBy(result::join)
                     .hasRootCauseMessage("own")
@@ -127,9 +127,9 @@ class StageCallTests {
     }
 
     @Test
-    void aLostLeaseEndsTheWorkAtOnceWhereAskedFor() {
+    void lostLeaseCancelsWorkIfConfigured() {
         run((app, jobs, locks) -> {
-            CompletableFuture<String> result = jobs.interrupted(() -> losingTheLease(app, locks));
+            CompletableFuture<String> result = jobs.interrupted(() -> loseLease(app, locks));
             assertThatThrownBy(result::join).hasCauseInstanceOf(LeaseLostException.class);
             assertThatThrownBy(work::join).isInstanceOf(CancellationException.class);
             assertThat(Thread.interrupted()).isFalse();
@@ -137,7 +137,7 @@ class StageCallTests {
     }
 
     @Test
-    void aBusyLockFailsOrSkipsAsAskedFor() {
+    void busyLockFailsOrSkipsAsConfigured() {
         run((app, jobs, locks) -> {
             try (Lease elsewhere = locks.acquire(Resource.named("job"))) {
                 elsewhere.ensureHeld();
@@ -148,8 +148,8 @@ class StageCallTests {
         });
     }
 
-    private CompletableFuture<String> losingTheLease(AssertableApplicationContext app, DistributedLockManager locks) {
-        app.getBean(JumpingTime.class).lose(locks.current().orElseThrow());
+    private CompletableFuture<String> loseLease(AssertableApplicationContext app, DistributedLockManager locks) {
+        app.getBean(JumpingTime.class).expire(locks.current().orElseThrow());
         return work;
     }
 

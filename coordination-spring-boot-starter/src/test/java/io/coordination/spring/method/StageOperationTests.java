@@ -22,13 +22,13 @@ class StageOperationTests {
     private final CompletableFuture<String> work = new CompletableFuture<>();
 
     @Test
-    void theTurnIsHeldUntilTheStageCompletes() {
+    void turnIsHeldUntilStageCompletes() {
         run((jobs, executor) -> {
             CompletableFuture<String> result = jobs.future(() -> work);
             assertThat(result).isNotDone();
             assertThat(executor.counts().running()).isEqualTo(1);
             CompletableFuture<CompletableFuture<String>> second =
-                    OperationContexts.elsewhere(() -> jobs.future(() -> CompletableFuture.completedFuture("second")));
+                    OperationContexts.onOtherThread(() -> jobs.future(() -> CompletableFuture.completedFuture("second")));
             await().until(() -> executor.operations().size() == 2);
             assertThat(second).isNotDone();
             work.complete("first");
@@ -38,7 +38,7 @@ class StageOperationTests {
     }
 
     @Test
-    void theMethodIsCalledOnTheThreadOfTheCaller() {
+    void methodRunsOnCallersThread() {
         run((jobs, executor) -> {
             Thread[] thread = new Thread[1];
             CompletionStage<String> result = jobs.stage(() -> {
@@ -52,20 +52,20 @@ class StageOperationTests {
     }
 
     @Test
-    void aFailureIsToldAsItIsAfterTheRollback() {
+    void originalFailureIsReportedAfterRollback() {
         run((jobs, executor) -> {
             CompletableFuture<String> result = jobs.future(() -> work);
             List<String> seen = new CopyOnWriteArrayList<>();
-            CompletableFuture<String> told = result.whenComplete((value, failure) -> seen.addAll(jobs.notes()));
+            CompletableFuture<String> notified = result.whenComplete((value, failure) -> seen.addAll(jobs.notes()));
             IOException failure = new IOException("failed");
             work.completeExceptionally(failure);
-            assertThat(OperationContexts.failureOf(told)).isSameAs(failure);
+            assertThat(OperationContexts.failureOf(notified)).isSameAs(failure);
             assertThat(seen).containsExactly("undone");
         });
     }
 
     @Test
-    void aMethodThatThrowsFailsTheResult() {
+    void throwingMethodFailsResult() {
         run((jobs, executor) -> {
             CompletableFuture<String> result = jobs.future(() -> {
                 throw new IllegalStateException("thrown");
@@ -78,7 +78,7 @@ class StageOperationTests {
     }
 
     @Test
-    void cancellingTheResultCancelsTheOperationWhichIsUndoneAfterTheWorkHasEnded() {
+    void canceledOperationIsRolledBackAfterWorkEnds() {
         run((jobs, executor) -> {
             CompletableFuture<String> result = jobs.future(() -> {
                 executor.current().orElseThrow().onCancel(() -> jobs.notes().add("cancel requested"));
@@ -94,7 +94,7 @@ class StageOperationTests {
     }
 
     @Test
-    void aStageThatTakesTooLongFailsTheResult() {
+    void slowStageTimesOut() {
         run((jobs, executor) -> {
             CompletableFuture<String> result = jobs.brief(() -> work);
             assertThat(OperationContexts.failureOf(result)).isInstanceOf(OperationTimeoutException.class);
@@ -104,9 +104,9 @@ class StageOperationTests {
     }
 
     @Test
-    void anAsynchronousMethodOfAnotherBeanRunsWithinTheTurn() {
+    void nestedAsynchronousMethodSharesTheTurn() {
         run((jobs, executor) -> {
-            CompletableFuture<String> result = jobs.future(() -> jobs.byProxy()
+            CompletableFuture<String> result = jobs.future(() -> jobs.proxy()
                     .stage(() -> work)
                     .thenApply(inner -> "outer of " + inner)
                     .toCompletableFuture());
@@ -137,7 +137,7 @@ class StageOperationTests {
             return notes;
         }
 
-        Jobs byProxy() {
+        Jobs proxy() {
             return self.getObject();
         }
 

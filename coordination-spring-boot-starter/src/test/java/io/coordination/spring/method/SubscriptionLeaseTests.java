@@ -16,14 +16,14 @@ class SubscriptionLeaseTests {
     private static final Resource FEED = Resource.named("feed");
 
     @Test
-    void aGrantThatComesAfterTheEndIsGivenBack() {
+    void grantAfterSubscriptionEndsIsReleased() {
         try (DistributedLockManager locks = DistributedLockManager.inThisJvm()) {
-            AtomicReference<Lease> passedOn = new AtomicReference<>();
+            AtomicReference<Lease> emitted = new AtomicReference<>();
             SubscriptionLease lease = new SubscriptionLease();
             lease.end();
             lease.acquire(LockSet.of(FEED, LockOptions.defaults()), locks, Context.empty())
-                    .subscribe(passedOn::set);
-            assertThat(passedOn).hasNullValue();
+                    .subscribe(emitted::set);
+            assertThat(emitted).hasNullValue();
             assertThat(locks.locks()).isEmpty();
         }
     }

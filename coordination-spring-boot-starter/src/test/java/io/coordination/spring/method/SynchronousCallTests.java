@@ -30,7 +30,7 @@ import org.springframework.core.annotation.AliasFor;
 class SynchronousCallTests {
 
     @Test
-    void theLockIsReleasedWhenTheMethodThrows() {
+    void lockIsReleasedWhenMethodThrows() {
         LockContext.with(Desk.class).run(app -> {
             assertThatThrownBy(() -> app.getBean(Desk.class).run("1", () -> {
                         throw new IllegalStateException("own");
@@ -41,7 +41,7 @@ class SynchronousCallTests {
     }
 
     @Test
-    void aBusyLockEndsTheCallWithoutRunningTheMethod() {
+    void busyLockFailsCallWithoutRunningMethod() {
         LockContext.with(Desk.class).run(app -> {
             try (Lease elsewhere = app.getBean(DistributedLockManager.class).acquire(Resource.of("desk", "1"))) {
                 elsewhere.ensureHeld();
@@ -54,7 +54,7 @@ class SynchronousCallTests {
     }
 
     @Test
-    void theMethodMayCallAnotherUnderTheSameLock() {
+    void nestedCallReentersSameLock() {
         LockContext.with(Desk.class).run(app -> {
             Desk desk = app.getBean(Desk.class);
             DistributedLockManager locks = app.getBean(DistributedLockManager.class);
@@ -71,13 +71,13 @@ class SynchronousCallTests {
     }
 
     @Test
-    void theNameIsThatOfClassAndMethodIfNoneIsGiven() {
+    void nameDefaultsToClassAndMethod() {
         LockContext.with(Desk.class)
                 .run(app -> assertThat(app.getBean(Desk.class).unnamed()).isEqualTo(Resource.named("Desk.unnamed")));
     }
 
     @Test
-    void settingsOfTheNameGoBeforeTheAnnotationAndThatBeforeSettingsOfAllLocks() {
+    void namedSettingsOverrideAnnotationAndGlobalSettings() {
         LockContext.with(Desk.class)
                 .withPropertyValues("coordination.locks.lease=3h", "coordination.locks.names.named.lease=6h")
                 .run(app -> {
@@ -91,25 +91,25 @@ class SynchronousCallTests {
     }
 
     @Test
-    void aNameMayComeFromAProperty() {
+    void nameCanComeFromProperty() {
         LockContext.with(Desk.class)
                 .withPropertyValues("desk.lock=front desk")
                 .run(app -> assertThat(app.getBean(Desk.class).configured()).isEqualTo(Resource.named("front desk")));
     }
 
     @Test
-    void anotherAnnotationMayStandForTheAnnotation() {
+    void composedAnnotationIsSupported() {
         LockContext.with(Desk.class).run(app -> {
             assertThat(app.getBean(Desk.class).composed("7")).isEqualTo(Resource.of("order", "7"));
             try (Lease elsewhere = app.getBean(DistributedLockManager.class).acquire(Resource.of("order", "7"))) {
                 elsewhere.ensureHeld();
-                assertThat(app.getBean(Desk.class).composedOrNothing("7")).isEmpty();
+                assertThat(app.getBean(Desk.class).composedOrSkipped("7")).isEmpty();
             }
         });
     }
 
     @Test
-    void aBusyLockSkipsTheCallWhereAskedFor() {
+    void busyLockSkipsCallIfConfigured() {
         LockContext.with(Desk.class).run(app -> {
             try (Lease elsewhere = app.getBean(DistributedLockManager.class).acquire(Resource.named("skipped"))) {
                 elsewhere.ensureHeld();
@@ -122,7 +122,7 @@ class SynchronousCallTests {
     }
 
     @Test
-    void aManagerThatShutsDownIsNoReasonToSkip() {
+    void shutdownFailsCallInsteadOfSkipping() {
         LockContext.with(Desk.class).run(app -> {
             app.getBean(DistributedLockManager.class).shutDown();
             assertThatThrownBy(() -> app.getBean(Desk.class).skippedVoid())
@@ -134,7 +134,7 @@ class SynchronousCallTests {
     }
 
     @Test
-    void anInterruptWhileWaitingReachesAMethodThatDeclaresIt() {
+    void interruptIsThrownIfMethodDeclaresIt() {
         LockContext.with(Desk.class).run(app -> {
             try (Lease elsewhere = app.getBean(DistributedLockManager.class).acquire(Resource.named("wait"))) {
                 elsewhere.ensureHeld();
@@ -147,7 +147,7 @@ class SynchronousCallTests {
     }
 
     @Test
-    void anInterruptWhileWaitingIsKeptForAMethodThatDoesNotDeclareIt() {
+    void interruptStatusIsKeptIfMethodDoesNotDeclareIt() {
         LockContext.with(Desk.class).run(app -> {
             try (Lease elsewhere = app.getBean(DistributedLockManager.class).acquire(Resource.named("wait"))) {
                 elsewhere.ensureHeld();
@@ -162,12 +162,12 @@ class SynchronousCallTests {
     }
 
     @Test
-    void aLostLeaseEndsACallThatReturned() {
+    void lostLeaseFailsCallThatReturnedNormally() {
         LockContext.with(Desk.class, JumpingTime.class).run(app -> {
             DistributedLockManager locks = app.getBean(DistributedLockManager.class);
             JumpingTime time = app.getBean(JumpingTime.class);
             assertThatThrownBy(() -> app.getBean(Desk.class).guarded(() -> {
-                        time.lose(locks.current().orElseThrow());
+                        time.expire(locks.current().orElseThrow());
                         return "returned";
                     }))
                     .isInstanceOf(LeaseLostException.class);
@@ -175,36 +175,36 @@ class SynchronousCallTests {
     }
 
     @Test
-    void anExceptionOfTheMethodGoesBeforeTheLossOfTheLease() {
+    void methodExceptionTakesPrecedenceOverLostLease() {
         LockContext.with(Desk.class, JumpingTime.class).run(app -> {
             DistributedLockManager locks = app.getBean(DistributedLockManager.class);
             JumpingTime time = app.getBean(JumpingTime.class);
             assertThatThrownBy(() -> app.getBean(Desk.class).guarded(() -> {
-                        time.lose(locks.current().orElseThrow());
+                        time.expire(locks.current().orElseThrow());
                         throw new IllegalStateException("own");
                     }))
                     .hasMessage("own")
-                    .satisfies(own ->
-                            assertThat(own.getSuppressed()).hasSize(1).hasOnlyElementsOfType(LeaseLostException.class));
+                    .satisfies(thrown ->
+                            assertThat(thrown.getSuppressed()).hasSize(1).hasOnlyElementsOfType(LeaseLostException.class));
         });
     }
 
     @Test
-    void aLostLeaseInterruptsTheMethodWhereAskedFor() {
+    void lostLeaseInterruptsMethodIfConfigured() {
         LockContext.with(Desk.class, JumpingTime.class).run(app -> {
             DistributedLockManager locks = app.getBean(DistributedLockManager.class);
             JumpingTime time = app.getBean(JumpingTime.class);
             assertThatThrownBy(() -> app.getBean(Desk.class)
-                            .interruptedWhenLost(() -> time.lose(locks.current().orElseThrow())))
+                            .interruptedWhenLost(() -> time.expire(locks.current().orElseThrow())))
                     .isInstanceOf(InterruptedException.class)
-                    .satisfies(own ->
-                            assertThat(own.getSuppressed()).hasSize(1).hasOnlyElementsOfType(LeaseLostException.class));
+                    .satisfies(thrown ->
+                            assertThat(thrown.getSuppressed()).hasSize(1).hasOnlyElementsOfType(LeaseLostException.class));
             assertThat(Thread.interrupted()).isFalse();
         });
     }
 
     @Test
-    void theTokenRisesFromCallToCall() {
+    void tokenIncreasesWithEachCall() {
         LockContext.with(Desk.class).run(app -> {
             DistributedLockManager locks = app.getBean(DistributedLockManager.class);
             Supplier<Object> token = () -> locks.current().orElseThrow().token();
@@ -283,7 +283,7 @@ class SynchronousCallTests {
         }
 
         @OrderLock(order = "#id", otherwise = WhenBusy.SKIP)
-        Optional<Resource> composedOrNothing(String id) {
+        Optional<Resource> composedOrSkipped(String id) {
             return Optional.of(current());
         }
 

@@ -36,7 +36,7 @@ import org.springframework.core.annotation.AliasFor;
 class SynchronousOperationTests {
 
     @Test
-    void theMethodRunsInItsTurnOnTheThreadOfTheCaller() {
+    void methodRunsInItsTurnOnCallersThread() {
         run((app, desk, executor) -> {
             OperationStatus status = (OperationStatus) desk.plain(() -> {
                 assertThat(executor.current()).map(OperationContext::name).contains("Desk.plain");
@@ -49,7 +49,7 @@ class SynchronousOperationTests {
     }
 
     @Test
-    void whatIsNotGivenIsAsTheExecutorHasItAndTheRestAsTheAnnotationSays() {
+    void annotationAttributesAreApplied() {
         run((app, desk, executor) -> {
             OperationStatus status = (OperationStatus)
                     desk.described("7", () -> executor.operations().get(0));
@@ -65,8 +65,8 @@ class SynchronousOperationTests {
     }
 
     @Test
-    void theDefaultsAreThoseOfTheExecutorOfTheApplication() {
-        LockContext.with(Desk.class, LowByDefault.class)
+    void defaultsComeFromApplicationsExecutor() {
+        LockContext.with(Desk.class, LowPriorityExecutorConfiguration.class)
                 .withPropertyValues("desk.timeout=1h")
                 .run(app -> {
                     Desk desk = app.getBean(Desk.class);
@@ -79,21 +79,21 @@ class SynchronousOperationTests {
     }
 
     @Test
-    void methodsOfDifferentNamesShareAKey() {
-        LockContext.with(Desk.class, LowByDefault.class)
+    void methodsWithDifferentNamesShareAKey() {
+        LockContext.with(Desk.class, LowPriorityExecutorConfiguration.class)
                 .withPropertyValues("desk.timeout=1h")
                 .run(app -> {
                     Desk desk = app.getBean(Desk.class);
                     AtomicOperationExecutor executor = app.getBean(AtomicOperationExecutor.class);
                     CountDownLatch inside = new CountDownLatch(1);
-                    CountDownLatch leave = new CountDownLatch(1);
-                    CompletableFuture<Object> first = OperationContexts.elsewhere(() -> desk.described("7", () -> {
+                    CountDownLatch release = new CountDownLatch(1);
+                    CompletableFuture<Object> first = OperationContexts.onOtherThread(() -> desk.described("7", () -> {
                         inside.countDown();
-                        leave.await();
+                        release.await();
                         return "first";
                     }));
                     inside.await();
-                    CompletableFuture<Object> second = OperationContexts.elsewhere(() ->
+                    CompletableFuture<Object> second = OperationContexts.onOtherThread(() ->
                             desk.sharesKey("customer-7", () -> executor.counts().running()));
                     assertThat(desk.sharesKey("customer-8", () -> "beside")).isEqualTo("beside");
                     await().until(() -> executor.operations().size() == 2);
@@ -101,14 +101,14 @@ class SynchronousOperationTests {
                             .extracting(OperationStatus::key)
                             .containsExactly("customer-7", "customer-7");
                     assertThat(second).isNotDone();
-                    leave.countDown();
+                    release.countDown();
                     assertThat(second.join()).isEqualTo(1);
                     assertThat(first.join()).isEqualTo("first");
                 });
     }
 
     @Test
-    void theTimeOfTheMethodIsThatOfTheAnnotation() {
+    void timeoutComesFromAnnotation() {
         run((app, desk, executor) -> {
             assertThat(desk.plain(() -> executor.current()
                             .orElseThrow()
@@ -133,7 +133,7 @@ class SynchronousOperationTests {
     }
 
     @Test
-    void aMethodThatTakesTooLongIsInterruptedAndItsCallerTold() {
+    void slowMethodIsInterruptedAndTimesOut() {
         run((app, desk, executor) -> {
             assertThatThrownBy(() -> desk.brief(() -> {
                         new CountDownLatch(1).await();
@@ -145,7 +145,7 @@ class SynchronousOperationTests {
     }
 
     @Test
-    void exceptionsReachTheCallerAsTheyWereThrown() {
+    void exceptionsReachCallerUnchanged() {
         run((app, desk, executor) -> {
             IOException checked = new IOException("checked");
             assertThatThrownBy(() -> desk.plain(() -> {
@@ -166,7 +166,7 @@ class SynchronousOperationTests {
     }
 
     @Test
-    void aFailedMethodIsTriedAgainInTheSameTurn() {
+    void failedMethodIsRetriedInSameTurn() {
         run((app, desk, executor) -> {
             AtomicInteger attempts = new AtomicInteger();
             List<String> ids = new ArrayList<>();
@@ -183,7 +183,7 @@ class SynchronousOperationTests {
     }
 
     @Test
-    void anOperationOfAnIdThatIsNotOverIsRefused() {
+    void duplicateIdOfUnfinishedOperationIsRejected() {
         run((app, desk, executor) -> assertThatThrownBy(
                         () -> desk.described("7", () -> desk.described("7", () -> "nested")))
                 .isInstanceOfSatisfying(
@@ -192,31 +192,31 @@ class SynchronousOperationTests {
     }
 
     @Test
-    void aCallThatJoinsGetsTheResultAndTheExceptionOfTheOther() {
+    void joiningCallReceivesOutcomeOfFirstCall() {
         run((app, desk, executor) -> {
             CountDownLatch inside = new CountDownLatch(1);
-            CountDownLatch leave = new CountDownLatch(1);
+            CountDownLatch release = new CountDownLatch(1);
             IOException failure = new IOException("both");
-            CompletableFuture<Object> first = OperationContexts.elsewhere(() -> desk.joined("7", () -> {
+            CompletableFuture<Object> first = OperationContexts.onOtherThread(() -> desk.joined("7", () -> {
                 inside.countDown();
-                leave.await();
+                release.await();
                 throw failure;
             }));
             inside.await();
             Thread[] joining = new Thread[1];
-            CompletableFuture<Object> second = OperationContexts.elsewhere(() -> {
+            CompletableFuture<Object> second = OperationContexts.onOtherThread(() -> {
                 joining[0] = Thread.currentThread();
                 return desk.joined("7", () -> "second");
             });
             await().until(() -> joining[0] != null && joining[0].getState() == Thread.State.WAITING);
-            leave.countDown();
+            release.countDown();
             assertThat(OperationContexts.failureOf(first)).isSameAs(failure);
             assertThat(OperationContexts.failureOf(second)).isSameAs(failure);
         });
     }
 
     @Test
-    void anOperationComesAfterTheOneOfTheSameIdOnWhichItDepends() {
+    void operationRunsAfterDependencyWithSameId() {
         run((app, desk, executor) -> {
             assertThatThrownBy(() -> desk.after("7", () -> "early"))
                     .isInstanceOfSatisfying(
@@ -233,7 +233,7 @@ class SynchronousOperationTests {
     }
 
     @Test
-    void anOperationMayDependOnIdsThatAnExpressionGives() {
+    void dependencyIdsCanComeFromExpression() {
         run((app, desk, executor) -> {
             assertThat(desk.afterAll(List.of(), () -> "none")).isEqualTo("none");
             assertThatThrownBy(() -> desk.afterAll(List.of("described:1", "described:2"), () -> "early"))
@@ -246,25 +246,25 @@ class SynchronousOperationTests {
     }
 
     @Test
-    void anIdThatIsNothingIsRefused() {
+    void nullIdIsRejected() {
         run((app, desk, executor) -> assertThatThrownBy(() -> desk.described(null, () -> "ran"))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("The id \"#id\" of the operation \"described\" is null for this call of"));
     }
 
     @Test
-    void aCallFromWithinAnOperationRunsInItsTurn() {
+    void nestedCallSharesTheOuterTurn() {
         run((app, desk, executor) -> assertThat(desk.plain(() -> desk.described("7", () -> "nested")))
                 .isEqualTo("nested"));
     }
 
     @Test
-    void anotherAnnotationMayStandForTheAnnotation() {
+    void composedAnnotationIsSupported() {
         run((app, desk, executor) -> assertThat(desk.composed("7")).isEqualTo("urgent:7"));
     }
 
     @Test
-    void anAnnotatedInterfaceMethodIsAnOperation() {
+    void annotatedInterfaceMethodRunsAsOperation() {
         OperationContexts.with(Clerk.class)
                 .withPropertyValues("spring.aop.proxy-target-class=false")
                 .run(app -> assertThat(app.getBean(Service.class).serve()).isEqualTo("Service.serve"));
@@ -273,13 +273,13 @@ class SynchronousOperationTests {
     }
 
     @Test
-    void anInterruptWhileWaitingReachesAMethodThatDeclaresItAndIsKeptForOthers() {
+    void interruptWhileWaitingIsThrownOrPreserved() {
         run((app, desk, executor) -> {
             CountDownLatch inside = new CountDownLatch(1);
-            CountDownLatch leave = new CountDownLatch(1);
-            CompletableFuture<Object> first = OperationContexts.elsewhere(() -> desk.plain(() -> {
+            CountDownLatch release = new CountDownLatch(1);
+            CompletableFuture<Object> first = OperationContexts.onOtherThread(() -> desk.plain(() -> {
                 inside.countDown();
-                leave.await();
+                release.await();
                 return "first";
             }));
             inside.await();
@@ -292,7 +292,7 @@ class SynchronousOperationTests {
                     .hasMessageContaining("the turn of the operation \"Desk.uninterruptible\"")
                     .hasMessageContaining("Desk.uninterruptible was not run");
             assertThat(Thread.interrupted()).isTrue();
-            leave.countDown();
+            release.countDown();
             assertThat(first.join()).isEqualTo("first");
         });
     }
@@ -317,7 +317,7 @@ class SynchronousOperationTests {
         String order();
     }
 
-    static class LowByDefault {
+    static class LowPriorityExecutorConfiguration {
 
         @Bean(destroyMethod = "close")
         AtomicOperationExecutor executor() {

@@ -34,7 +34,7 @@ class ThreadContextTests {
     }
 
     @Test
-    void isThereInTheMethodAndInItsRollbackAfterATimeOutWhichHasAnotherThread() {
+    void contextReachesMethodAndRollbackOnAnotherThread() {
         OperationContexts.with(VirtualTime.class, Till.class).run(app -> {
             Till till = app.getBean(Till.class);
             assertThatThrownBy(till::charge).isInstanceOf(OperationTimeoutException.class);

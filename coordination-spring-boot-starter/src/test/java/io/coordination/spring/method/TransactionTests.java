@@ -32,13 +32,13 @@ class TransactionTests {
     private static final Resource SALE = Resource.named("sale");
 
     @Test
-    void whoeverGetsTheLockNextSeesWhatWasCommittedUnderIt() {
+    void nextHolderSeesWhatWasCommittedUnderLock() {
         LockContext.withDatabaseAnd(TransactionsFirst.class, Sales.class).run(app -> {
-            Sales sales = prepared(app);
+            Sales sales = prepareSales(app);
             DistributedLockManager locks = app.getBean(DistributedLockManager.class);
             CompletableFuture<?>[] next = new CompletableFuture<?>[1];
             sales.sell(() -> {
-                next[0] = CompletableFuture.supplyAsync(sales::soldUnderTheLock);
+                next[0] = CompletableFuture.supplyAsync(sales::soldUnderLock);
                 await().until(() ->
                         locks.locks().stream().mapToInt(LockStatus::waiting).sum() == 1);
             });
@@ -47,46 +47,46 @@ class TransactionTests {
     }
 
     @Test
-    void theLockIsTakenBeforeTheTransactionBeginsAndReleasedAfterItHasCompleted() {
+    void lockEnclosesTheTransaction() {
         LockContext.withDatabaseAnd(TransactionsFirst.class, Probe.class, Sales.class)
                 .run(app -> {
-                    Sales sales = prepared(app);
+                    Sales sales = prepareSales(app);
                     DistributedLockManager locks = app.getBean(DistributedLockManager.class);
-                    List<Resource> heldAtTheEnd = new ArrayList<>();
+                    List<Resource> heldAtCompletion = new ArrayList<>();
                     sales.sellProbed(() ->
                             TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
                                 @Override
                                 public void afterCompletion(int status) {
-                                    locks.locks().forEach(lock -> heldAtTheEnd.add(lock.resource()));
+                                    locks.locks().forEach(lock -> heldAtCompletion.add(lock.resource()));
                                 }
                             }));
-                    assertThat(heldAtTheEnd).containsExactly(Resource.of("probed", "before the transaction"));
+                    assertThat(heldAtCompletion).containsExactly(Resource.of("probed", "before the transaction"));
                 });
     }
 
     @Test
-    void aTransactionUnderALostLeaseIsNotCommitted() {
+    void transactionUnderLostLeaseIsNotCommitted() {
         LockContext.withDatabaseAnd(JumpingTime.class, Sales.class).run(app -> {
-            Sales sales = prepared(app);
+            Sales sales = prepareSales(app);
             JumpingTime time = app.getBean(JumpingTime.class);
             DistributedLockManager locks = app.getBean(DistributedLockManager.class);
             assertThatThrownBy(() ->
-                            sales.sellBriefly(() -> time.lose(locks.current().orElseThrow())))
+                            sales.sellBriefly(() -> time.expire(locks.current().orElseThrow())))
                     .isInstanceOf(LeaseLostException.class);
             assertThat(sales.sold()).isZero();
         });
     }
 
     @Test
-    void everyLeaseAroundTheTransactionIsChecked() {
+    void everyEnclosingLeaseIsChecked() {
         LockContext.withDatabaseAnd(JumpingTime.class, Sales.class, Office.class)
                 .run(app -> {
-                    Sales sales = prepared(app);
+                    Sales sales = prepareSales(app);
                     JumpingTime time = app.getBean(JumpingTime.class);
                     DistributedLockManager locks = app.getBean(DistributedLockManager.class);
                     assertThatThrownBy(() -> app.getBean(Office.class).briefly(() -> {
                                 Lease outer = locks.current().orElseThrow();
-                                sales.sellForLong(() -> time.lose(outer));
+                                sales.sellWithLongLease(() -> time.expire(outer));
                             }))
                             .isInstanceOf(LeaseLostException.class);
                     assertThat(sales.sold()).isZero();
@@ -94,16 +94,16 @@ class TransactionTests {
     }
 
     @Test
-    void aLeaseThatTheApplicationTookItselfIsChecked() {
+    void programmaticallyAcquiredLeaseIsChecked() {
         LockContext.withDatabaseAnd(JumpingTime.class, Sales.class).run(app -> {
-            Sales sales = prepared(app);
+            Sales sales = prepareSales(app);
             JumpingTime time = app.getBean(JumpingTime.class);
             DistributedLockManager locks = app.getBean(DistributedLockManager.class);
             assertThatThrownBy(() -> locks.run(
                             Resource.named("own"),
                             lease -> transaction(app).executeWithoutResult(status -> {
                                 sales.insert();
-                                time.lose(lease);
+                                time.expire(lease);
                             })))
                     .isInstanceOf(LeaseLostException.class);
             assertThat(sales.sold()).isZero();
@@ -111,9 +111,9 @@ class TransactionTests {
     }
 
     @Test
-    void aCallFromWithinATransactionKeepsTheLockUntilThatHasCompleted() {
+    void lockIsHeldUntilOuterTransactionCompletes() {
         LockContext.withDatabaseAnd(JumpingTime.class, Sales.class).run(app -> {
-            Sales sales = prepared(app);
+            Sales sales = prepareSales(app);
             JumpingTime time = app.getBean(JumpingTime.class);
             DistributedLockManager locks = app.getBean(DistributedLockManager.class);
             transaction(app).executeWithoutResult(status -> {
@@ -129,9 +129,9 @@ class TransactionTests {
     }
 
     @Test
-    void aLockKeptForATransactionIsReleasedWhenThatIsRolledBack() {
+    void lockIsReleasedWhenOuterTransactionRollsBack() {
         LockContext.withDatabaseAnd(JumpingTime.class, Sales.class).run(app -> {
-            Sales sales = prepared(app);
+            Sales sales = prepareSales(app);
             JumpingTime time = app.getBean(JumpingTime.class);
             DistributedLockManager locks = app.getBean(DistributedLockManager.class);
             transaction(app).executeWithoutResult(status -> {
@@ -145,14 +145,14 @@ class TransactionTests {
     }
 
     @Test
-    void aTransactionThatKeepsALostLeaseIsNotCommitted() {
+    void outerTransactionWithLostLeaseIsNotCommitted() {
         LockContext.withDatabaseAnd(JumpingTime.class, Sales.class).run(app -> {
-            Sales sales = prepared(app);
+            Sales sales = prepareSales(app);
             JumpingTime time = app.getBean(JumpingTime.class);
             DistributedLockManager locks = app.getBean(DistributedLockManager.class);
             assertThatThrownBy(() -> transaction(app).executeWithoutResult(status -> {
                         sales.sellBriefly(() -> {});
-                        time.lose(locks.current().orElseThrow());
+                        time.expire(locks.current().orElseThrow());
                     }))
                     .isInstanceOf(LeaseLostException.class);
             assertThat(sales.sold()).isZero();
@@ -161,18 +161,18 @@ class TransactionTests {
     }
 
     @Test
-    void aStageFromWithinATransactionKeepsTheLockUntilBothHaveCompleted() {
+    void lockIsHeldUntilStageAndTransactionComplete() {
         LockContext.withDatabaseAnd(JumpingTime.class, Sales.class).run(app -> {
-            Sales sales = prepared(app);
+            Sales sales = prepareSales(app);
             JumpingTime time = app.getBean(JumpingTime.class);
             DistributedLockManager locks = app.getBean(DistributedLockManager.class);
             CompletableFuture<String> work = new CompletableFuture<>();
             CompletableFuture<String> result = transaction(app).execute(status -> {
-                CompletableFuture<String> answer = sales.later(work);
+                CompletableFuture<String> pending = sales.later(work);
                 CompletableFuture<String> quick = sales.later(CompletableFuture.completedFuture("quick"));
                 assertThat(quick).isCompletedWithValue("quick");
                 assertThat(locks.locks()).hasSize(1);
-                return answer;
+                return pending;
             });
             assertThat(locks.locks()).hasSize(1);
             work.complete("done");
@@ -181,7 +181,7 @@ class TransactionTests {
         });
     }
 
-    private static Sales prepared(AssertableApplicationContext app) {
+    private static Sales prepareSales(AssertableApplicationContext app) {
         assertThat(app).hasNotFailed();
         app.getBean(JdbcTemplate.class).execute("create table sale (id int auto_increment primary key)");
         return app.getBean(Sales.class);
@@ -235,7 +235,7 @@ class TransactionTests {
         // This lease is long enough to survive the time jump that expires the other leases
         @WithLock(name = "long", lease = "300d", maximumHold = "300d")
         @Transactional
-        public void sellForLong(Runnable andThen) {
+        public void sellWithLongLease(Runnable andThen) {
             insert();
             andThen.run();
         }
@@ -255,7 +255,7 @@ class TransactionTests {
         }
 
         @WithLock("sale")
-        public Integer soldUnderTheLock() {
+        public Integer soldUnderLock() {
             return sold();
         }
 

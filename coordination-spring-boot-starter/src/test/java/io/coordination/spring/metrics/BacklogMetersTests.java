@@ -20,7 +20,7 @@ class BacklogMetersTests {
 
     private final VirtualTime time = new VirtualTime();
     private final MeterRegistry registry = new SimpleMeterRegistry();
-    private final Backlogs database = new Backlogs();
+    private final StubDurableListeners database = new StubDurableListeners();
     private final BacklogMeters meters = create();
 
     private BacklogMeters create() {
@@ -31,7 +31,7 @@ class BacklogMetersTests {
     }
 
     @Test
-    void listenersBeyondAThousandShareOneNameUntilOthersAreRetired() {
+    void excessListenersShareOneNameUntilOthersRetire() {
         start(IntStream.range(0, 1_003)
                 .mapToObj(number -> backlog("l" + number))
                 .toList());
@@ -49,7 +49,7 @@ class BacklogMetersTests {
     }
 
     @Test
-    void gaugesKeepTheirValuesForTwoMinutesWhileTheDatabaseFails() {
+    void gaugesKeepValuesForTwoMinutesOfDatabaseFailure() {
         start(List.of(backlog("shipping")));
         Supplier<List<ListenerBacklog>> failing = () -> {
             throw new IllegalStateException("The database is down.");
@@ -65,13 +65,13 @@ class BacklogMetersTests {
     }
 
     private void start(List<ListenerBacklog> backlogs) {
-        database.answer = () -> backlogs;
+        database.result = () -> backlogs;
         meters.start();
         awaitPoll();
     }
 
-    private void pollAgain(Supplier<List<ListenerBacklog>> answer) {
-        database.answer = answer;
+    private void pollAgain(Supplier<List<ListenerBacklog>> result) {
+        database.result = result;
         time.advance(Duration.ofSeconds(5));
         awaitPoll();
     }
@@ -91,13 +91,13 @@ class BacklogMetersTests {
         return new ListenerBacklog("sales", listener, true, 7, Duration.ofMinutes(1), 2, List.of());
     }
 
-    private static final class Backlogs implements DurableListeners {
+    private static final class StubDurableListeners implements DurableListeners {
 
-        private volatile Supplier<List<ListenerBacklog>> answer = List::of;
+        private volatile Supplier<List<ListenerBacklog>> result = List::of;
 
         @Override
         public List<ListenerBacklog> backlogs() {
-            return answer.get();
+            return result.get();
         }
 
         @Override

@@ -26,7 +26,7 @@ class JobMetersTests {
     }
 
     @Test
-    void aJobBecomesOverdueWhileTheStoreIsAway() {
+    void jobBecomesOverdueWhileStoreIsUnavailable() {
         double startedAt = instance.time.micros() / 1e6;
         instance.add("archive", SUCCESS);
         instance.time.advance(Duration.ofSeconds(1));
@@ -43,7 +43,7 @@ class JobMetersTests {
     }
 
     @Test
-    void aRemovedJobHasNoValuesUntilItComesBack() {
+    void removedJobHasNoValuesUntilAddedAgain() {
         JobRegistry.Registration first = instance.add("archive", FAILURE);
         instance.time.advance(Duration.ofSeconds(90));
         assertThat(gauge("failures", "archive")).isEqualTo(2);
@@ -57,12 +57,12 @@ class JobMetersTests {
     }
 
     @Test
-    void jobsBeyondTheLimitShareGaugesWithTheirWorstValues() {
-        IntStream.rangeClosed(0, LimitedNames.MOST).forEach(number -> instance.add("job-" + number, SUCCESS));
+    void excessJobsShareGaugesWithWorstValues() {
+        IntStream.rangeClosed(0, LimitedNames.MAX_NAMES).forEach(number -> instance.add("job-" + number, SUCCESS));
         instance.add("last", FAILURE);
         instance.time.advance(Duration.ofSeconds(1));
 
-        assertThat(registry.getMeters()).hasSize(3 * (LimitedNames.MOST + 1));
+        assertThat(registry.getMeters()).hasSize(3 * (LimitedNames.MAX_NAMES + 1));
         assertThat(gauge("failures", LimitedNames.OTHER)).isOne();
     }
 

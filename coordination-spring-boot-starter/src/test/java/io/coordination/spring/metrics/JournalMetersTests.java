@@ -1,6 +1,6 @@
 package io.coordination.spring.metrics;
 
-import static io.coordination.jdbc.CopiesOnAStore.eventually;
+import static io.coordination.jdbc.StoreBackedInstances.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.journal.DurableOperations;
@@ -31,7 +31,7 @@ class JournalMetersTests {
     private final MeterRegistry registry = new SimpleMeterRegistry();
 
     @Test
-    void gaugesHaveAValueOnlyForTwoMinutesAfterAnAnswerOfTheDatabase() {
+    void gaugesExpireTwoMinutesAfterLastDatabaseResponse() {
         try (ConfigurableApplicationContext beans = new SpringApplicationBuilder(Application.class)
                         .web(WebApplicationType.NONE)
                         .run();

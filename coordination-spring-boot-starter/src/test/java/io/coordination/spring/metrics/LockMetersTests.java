@@ -39,7 +39,7 @@ class LockMetersTests {
     }
 
     @Test
-    void aNameThatIsAnnouncedHasAllMetersAtZero() {
+    void announcedNameHasAllMetersAtZero() {
         meters.lockNamed("seat");
         meters.bindTo(registry);
 
@@ -60,7 +60,7 @@ class LockMetersTests {
     }
 
     @Test
-    void aNameThatIsAnnouncedLaterHasMetersAsWell() {
+    void nameAnnouncedAfterBindingHasMeters() {
         meters.bindTo(registry);
         meters.lockNamed("seat");
 
@@ -68,7 +68,7 @@ class LockMetersTests {
     }
 
     @Test
-    void aLeaseIsCountedWhileItIsHeldAndTimedWhenItEnds() throws Exception {
+    void leaseIsCountedWhileHeldAndTimedOnRelease() throws Exception {
         meters.bindTo(registry);
 
         Lease lease = locks.acquire(SEAT);
@@ -82,7 +82,7 @@ class LockMetersTests {
     }
 
     @Test
-    void aWaiterIsCountedWhileItWaits() throws Exception {
+    void waiterIsCountedWhileWaiting() throws Exception {
         meters.bindTo(registry);
         CompletableFuture<Lease> waiter;
 
@@ -98,7 +98,7 @@ class LockMetersTests {
     }
 
     @Test
-    void whoFindsTheLockBusyIsCountedAsBusy() throws Exception {
+    void requestForBusyLockIsCountedAsBusy() throws Exception {
         meters.bindTo(registry);
 
         Lease lease = locks.acquire(SEAT);
@@ -110,7 +110,7 @@ class LockMetersTests {
     }
 
     @Test
-    void whoGivesUpIsCountedAsCancelled() throws Exception {
+    void cancelledRequestIsCountedAsCancelled() throws Exception {
         meters.bindTo(registry);
 
         Lease lease = locks.acquire(SEAT);
@@ -122,7 +122,7 @@ class LockMetersTests {
     }
 
     @Test
-    void whoIsSentAwayForAnotherReasonIsCountedAsFailed() {
+    void requestAfterShutdownIsCountedAsFailed() {
         meters.bindTo(registry);
         locks.shutDown();
 
@@ -132,13 +132,13 @@ class LockMetersTests {
     }
 
     @Test
-    void aLostLeaseIsCounted() throws Exception {
+    void lostLeaseIsCounted() throws Exception {
         meters.bindTo(registry);
-        LockOptions brief =
+        LockOptions shortLease =
                 LockOptions.defaults().withLease(Duration.ofMillis(20)).withRenew(false);
         CompletableFuture<Object> lost = new CompletableFuture<>();
 
-        Lease lease = locks.acquire(SEAT, brief);
+        Lease lease = locks.acquire(SEAT, shortLease);
         lease.onLost(lost::complete);
         lost.join();
         lease.close();
@@ -150,7 +150,7 @@ class LockMetersTests {
     }
 
     @Test
-    void gaugesKnowWhatWasHeldBeforeTheRegistryCame() throws Exception {
+    void gaugesIncludeLeasesAcquiredBeforeBinding() throws Exception {
         Lease lease = locks.acquire(SEAT);
         meters.bindTo(registry);
 
@@ -159,7 +159,7 @@ class LockMetersTests {
     }
 
     @Test
-    void twoRegistriesAreRefused() {
+    void secondRegistryIsRejected() {
         meters.bindTo(registry);
 
         assertThatThrownBy(() -> meters.bindTo(new SimpleMeterRegistry()))
@@ -168,7 +168,7 @@ class LockMetersTests {
     }
 
     @Test
-    void noMeterIsTaggedWithAKey() throws Exception {
+    void metersAreNotTaggedWithKeys() throws Exception {
         meters.bindTo(registry);
 
         locks.acquire(SEAT).close();
@@ -181,16 +181,16 @@ class LockMetersTests {
     }
 
     @Test
-    void tooManyNamesShareOne(CapturedOutput output) throws Exception {
+    void excessNamesShareOneTag(CapturedOutput output) throws Exception {
         meters.bindTo(registry);
-        for (int i = 0; i < LimitedNames.MOST + 5; i++) {
+        for (int i = 0; i < LimitedNames.MAX_NAMES + 5; i++) {
             locks.acquire(Resource.named("name-" + i)).close();
         }
 
         assertThat(registry.getMeters())
                 .extracting(Meter::getId)
                 .extracting(id -> id.getTag("name"))
-                .doesNotContain("name-" + LimitedNames.MOST);
+                .doesNotContain("name-" + LimitedNames.MAX_NAMES);
         assertThat(registry.get("coordination.lock.held")
                         .tag("name", "(other)")
                         .timer()

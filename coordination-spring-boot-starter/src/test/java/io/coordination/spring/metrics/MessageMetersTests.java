@@ -32,7 +32,7 @@ class MessageMetersTests {
     private final MessageMeters meters = new MessageMeters();
 
     @Test
-    void whatIsPublishedAndRefusedIsCountedByTopic() {
+    void publishedAndRefusedMessagesAreCountedByTopic() {
         meters.bindTo(registry);
 
         meters.published("seats", FIRST, 10);
@@ -47,7 +47,7 @@ class MessageMetersTests {
     }
 
     @Test
-    void whatHandlersDoIsTimedBySubscriberAndOutcome() {
+    void handlersAreTimedBySubscriberAndOutcome() {
         meters.bindTo(registry);
 
         meters.handled("board", FIRST, Duration.ofMillis(20));
@@ -62,7 +62,7 @@ class MessageMetersTests {
     }
 
     @Test
-    void whatIsDroppedRepairedAndSkippedIsCounted() {
+    void droppedRepairedAndSkippedMessagesAreCounted() {
         meters.bindTo(registry);
         for (DropReason reason : DropReason.values()) {
             assertThat(counter("dropped", "reason", MessageMeters.tag(reason))).isZero();
@@ -78,7 +78,7 @@ class MessageMetersTests {
     }
 
     @Test
-    void namesThatWereHeardOfBeforeThereIsARegistryAreThereAtZero() {
+    void namesSeenBeforeBindingStartAtZero() {
         meters.published("seats", FIRST, 10);
         meters.handled("board", FIRST, Duration.ofMillis(20));
         meters.dropped(DropReason.DUPLICATE);
@@ -90,7 +90,7 @@ class MessageMetersTests {
     }
 
     @Test
-    void topicsMadeOfDataShareOneName() {
+    void excessTopicsShareOneTag() {
         meters.bindTo(registry);
         for (int i = 0; i < 1_010; i++) {
             meters.published("order-" + i, FIRST, 10);
@@ -100,13 +100,13 @@ class MessageMetersTests {
     }
 
     @Test
-    void gaugesTellHowFarThisInstanceAndOthersAre() {
+    void gaugesReportLocalAndRemoteProgress() {
         FakeSynchronizer synchronizer = new FakeSynchronizer();
         new MessageGauges(synchronizer, List.of("box-b", "box-c")).bindTo(registry);
         assertThat(gauge("held.back.longest")).isZero();
 
         ProcessId self = synchronizer.status().process();
-        synchronizer.become(new MessagesStatus(
+        synchronizer.setStatus(new MessagesStatus(
                 self,
                 State.JOINED,
                 VectorClock.of(Map.of(self.toString(), 8L, BOX_B.toString(), 1L)),

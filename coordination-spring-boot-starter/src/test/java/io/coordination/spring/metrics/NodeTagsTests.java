@@ -11,7 +11,7 @@ class NodeTagsTests {
     private final NodeTags tags = new NodeTags();
 
     @Test
-    void nodesBeyondTheLimitShareATagAndDisplaceNoEarlierNode() {
+    void excessInstancesShareTagWithoutDisplacingOthers() {
         tags.update(pods(10, 42));
 
         assertThat(tags.update(pods(0, 42)))
@@ -23,7 +23,7 @@ class NodeTagsTests {
     }
 
     @Test
-    void aNodeThatLeavesFreesItsPlace() {
+    void departingInstanceFreesItsTag() {
         tags.update(pods(0, 33));
 
         assertThat(tags.update(pods(1, 33))).containsExactlyInAnyOrderElementsOf(pods(1, 33));

@@ -34,34 +34,34 @@ import org.junit.jupiter.api.Timeout;
 class ObservedOperationsTests {
 
     private final ObservationRegistry observations = ObservationRegistry.create();
-    private final Recording recording = new Recording();
+    private final RecordingHandler recording = new RecordingHandler();
     private final MeterRegistry registry = new SimpleMeterRegistry();
     private final OperationMeters meters = new OperationMeters("box");
-    private @Nullable AtomicOperationExecutor made;
+    private @Nullable AtomicOperationExecutor executor;
 
     @AfterEach
     void close() {
-        if (made != null) {
-            made.close();
+        if (executor != null) {
+            executor.close();
         }
     }
 
     @Test
-    void anOperationIsObservedAroundItsBody() throws Exception {
-        AtomicReference<@Nullable Observation> inside = new AtomicReference<>();
+    void observationSurroundsOperationBody() throws Exception {
+        AtomicReference<@Nullable Observation> current = new AtomicReference<>();
 
         operations()
                 .execute(Operation.of("ship", context -> {
-                            inside.set(observations.getCurrentObservation());
+                            current.set(observations.getCurrentObservation());
                             return "shipped";
                         })
                         .withId("order-7")
                         .withPriority(Priority.HIGH));
 
         OperationObservationContext context = recording.only();
-        Observation seen = inside.get();
-        assertThat(seen).isNotNull();
-        assertThat(seen.getContext()).isSameAs(context);
+        Observation observation = current.get();
+        assertThat(observation).isNotNull();
+        assertThat(observation.getContext()).isSameAs(context);
         assertThat(observations.getCurrentObservation()).isNull();
         assertThat(context.getName()).isEqualTo("coordination.operation");
         assertThat(context.getContextualName()).isEqualTo("operation ship");
@@ -76,7 +76,7 @@ class ObservedOperationsTests {
     }
 
     @Test
-    void theOneThatGaveAnOperationIsItsParentOnAnotherThread() {
+    void submitterObservationIsParentOnAnotherThread() {
         // Create the executor first, because a registry without a handler starts only no-op observations
         AtomicOperationExecutor operations = operations();
         Observation request = Observation.start("request", observations);
@@ -93,7 +93,7 @@ class ObservedOperationsTests {
     }
 
     @Test
-    void anOperationWithinAnotherIsItsChild() throws Exception {
+    void nestedOperationIsObservedAsChild() throws Exception {
         operations().execute(Operation.of("outer", context -> context.execute(ship())));
 
         await().until(() -> recording.stopped.size() == 2);
@@ -107,29 +107,29 @@ class ObservedOperationsTests {
 
     @Test
     void attemptsAndRollbackRunInOneObservation() {
-        List<@Nullable Observation> inside = new CopyOnWriteArrayList<>();
+        List<@Nullable Observation> current = new CopyOnWriteArrayList<>();
         Operation<String> failing = Operation.<String>of("ship", context -> {
-                    inside.add(observations.getCurrentObservation());
+                    current.add(observations.getCurrentObservation());
                     throw new IllegalStateException("no truck");
                 })
                 .withOptions(options -> options.withRetries(1, Duration.ZERO))
-                .withRollback(context -> inside.add(observations.getCurrentObservation()));
+                .withRollback(context -> current.add(observations.getCurrentObservation()));
 
         assertThatThrownBy(() -> operations().execute(failing)).hasMessage("no truck");
 
         OperationObservationContext context = recording.only();
-        assertThat(inside).hasSize(3).allSatisfy(each -> {
-            assertThat(each).isNotNull();
-            assertThat(each.getContext()).isSameAs(context);
+        assertThat(current).hasSize(3).allSatisfy(actual -> {
+            assertThat(actual).isNotNull();
+            assertThat(actual.getContext()).isSameAs(context);
         });
         assertThat(context.getError()).hasMessage("no truck");
         assertThat(context.getLowCardinalityKeyValue("outcome")).isEqualTo(KeyValue.of("outcome", "failed"));
     }
 
     @Test
-    void whatIsUndoneAfterItsEndIsUndoneInTheObservationOfTheOuterOne() {
-        AtomicReference<@Nullable Observation> undoing = new AtomicReference<>();
-        Operation<String> inner = ship().withRollback(context -> undoing.set(observations.getCurrentObservation()));
+    void nestedRollbackRunsInOuterObservation() {
+        AtomicReference<@Nullable Observation> duringRollback = new AtomicReference<>();
+        Operation<String> inner = ship().withRollback(context -> duringRollback.set(observations.getCurrentObservation()));
         Operation<String> outer = Operation.of("outer", context -> {
             context.execute(inner);
             throw new IllegalStateException("no truck");
@@ -137,17 +137,17 @@ class ObservedOperationsTests {
 
         assertThatThrownBy(() -> operations().execute(outer)).hasMessage("no truck");
 
-        Observation seen = undoing.get();
-        assertThat(seen).isNotNull();
-        assertThat(seen.getContext())
+        Observation observation = duringRollback.get();
+        assertThat(observation).isNotNull();
+        assertThat(observation.getContext())
                 .isInstanceOfSatisfying(
                         OperationObservationContext.class,
                         context -> assertThat(context.operation()).isEqualTo("outer"));
     }
 
     @Test
-    void aConventionOfTheApplicationNamesAndTags() throws Exception {
-        OperationObservationConvention own = new DefaultOperationObservationConvention() {
+    void customConventionSetsNameAndTags() throws Exception {
+        OperationObservationConvention custom = new DefaultOperationObservationConvention() {
             @Override
             public String getName() {
                 return "work";
@@ -159,22 +159,22 @@ class ObservedOperationsTests {
             }
         };
 
-        operations(own).execute(ship());
+        operations(custom).execute(ship());
 
         assertThat(recording.only().getName()).isEqualTo("work");
         assertThat(recording.only().getLowCardinalityKeyValue("region")).isEqualTo(KeyValue.of("region", "eu"));
     }
 
     @Test
-    void whereAMeterHandlerTimesTheObservationNothingIsCountedTwice() throws Exception {
+    void operationIsTimedOnceWithMeterHandler() throws Exception {
         observations.observationConfig().observationHandler(new DefaultMeterObservationHandler(registry));
         meters.bindTo(registry);
 
         operations().execute(ship());
 
-        await().untilAsserted(() -> assertThat(timed()).isEqualTo(1));
+        await().untilAsserted(() -> assertThat(timerCount()).isEqualTo(1));
         assertThat(recording.only().operation()).isEqualTo("ship");
-        assertThat(timed()).isEqualTo(1);
+        assertThat(timerCount()).isEqualTo(1);
         assertThat(registry.get("coordination.operation.active")
                         .tags("executor", "box", "name", "ship", "priority", "medium")
                         .longTaskTimer()
@@ -183,36 +183,36 @@ class ObservedOperationsTests {
     }
 
     @Test
-    void whereNoMeterHandlerTimesTheObservationTheTimerIsThereAllTheSame() throws Exception {
+    void operationIsTimedWithoutMeterHandler() throws Exception {
         meters.bindTo(registry);
 
         operations().execute(ship());
 
-        await().untilAsserted(() -> assertThat(timed()).isEqualTo(1));
+        await().untilAsserted(() -> assertThat(timerCount()).isEqualTo(1));
     }
 
     @Test
-    void whatIsNotToBeObservedIsTimedAllTheSame() throws Exception {
+    void operationExcludedFromObservationIsStillTimed() throws Exception {
         observations.observationConfig().observationHandler(new DefaultMeterObservationHandler(registry));
         observations.observationConfig().observationPredicate((name, context) -> !name.startsWith("coordination"));
         meters.bindTo(registry);
 
         operations().execute(ship());
 
-        await().untilAsserted(() -> assertThat(timed()).isEqualTo(1));
+        await().untilAsserted(() -> assertThat(timerCount()).isEqualTo(1));
         assertThat(recording.stopped).isEmpty();
     }
 
     @Test
-    void whatNeverBeganIsNotObserved() throws Exception {
+    void unstartedOperationIsNotObserved() throws Exception {
         AtomicOperationExecutor operations = operations();
-        CountDownLatch go = new CountDownLatch(1);
-        operations.submit(Operation.of("first", context -> go.await(30, TimeUnit.SECONDS)));
+        CountDownLatch release = new CountDownLatch(1);
+        operations.submit(Operation.of("first", context -> release.await(30, TimeUnit.SECONDS)));
         OperationHandle<String> queued = operations.submit(ship());
 
         queued.cancel("not needed");
         queued.settled().join();
-        go.countDown();
+        release.countDown();
 
         assertThat(recording.only().operation()).isEqualTo("first");
         assertThat(recording.started).isEqualTo(recording.stopped);
@@ -222,7 +222,7 @@ class ObservedOperationsTests {
         return Operation.of("ship", context -> "shipped");
     }
 
-    private long timed() {
+    private long timerCount() {
         return registry
                 .find("coordination.operation")
                 .tags("executor", "box", "name", "ship", "priority", "medium", "outcome", "success", "error", "none")
@@ -243,11 +243,11 @@ class ObservedOperationsTests {
                 .surroundings(new ObservedOperations(
                         "box", OperationOptions.defaults(), () -> observations, convention, meters))
                 .build();
-        made = operations;
+        executor = operations;
         return operations;
     }
 
-    private static final class Recording implements ObservationHandler<OperationObservationContext> {
+    private static final class RecordingHandler implements ObservationHandler<OperationObservationContext> {
 
         final List<OperationObservationContext> started = new CopyOnWriteArrayList<>();
         final List<OperationObservationContext> stopped = new CopyOnWriteArrayList<>();

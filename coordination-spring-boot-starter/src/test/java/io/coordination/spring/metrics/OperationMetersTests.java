@@ -47,7 +47,7 @@ class OperationMetersTests {
             .surroundings(new ObservedOperations(
                     "box", OperationOptions.defaults(), () -> ObservationRegistry.NOOP, null, meters))
             .build();
-    private final CountDownLatch go = new CountDownLatch(1);
+    private final CountDownLatch release = new CountDownLatch(1);
 
     @BeforeEach
     void bind() {
@@ -57,12 +57,12 @@ class OperationMetersTests {
 
     @AfterEach
     void close() {
-        go.countDown();
+        release.countDown();
         operations.close();
     }
 
     @Test
-    void beforeTheFirstOperationEveryCounterIsThereAtZero() {
+    void countersStartAtZero() {
         for (String reason : new String[] {"queue_full", "duplicate", "cycle", "unknown_dependency", "shutdown"}) {
             assertThat(counter("rejected", "reason", reason)).isZero();
         }
@@ -72,7 +72,7 @@ class OperationMetersTests {
         assertThat(registry.get("coordination.operation.stalled").counter().count())
                 .isZero();
         for (String priority : new String[] {"critical", "high", "medium", "low"}) {
-            assertThat(waited(priority)).isZero();
+            assertThat(waitCount(priority)).isZero();
             assertThat(gauge("queued", "priority", priority)).isZero();
         }
         for (String gauge : new String[] {"waiting", "running", "abandoned"}) {
@@ -82,20 +82,20 @@ class OperationMetersTests {
     }
 
     @Test
-    void anOperationThatSucceedsIsTimedByNameAndPriority() throws Exception {
+    void successfulOperationIsTimedByNameAndPriority() throws Exception {
         operations.execute(ship());
         operations.execute(ship().withPriority(Priority.HIGH));
         operations.execute(ship().withPriority(Priority.HIGH));
 
         await().untilAsserted(() -> {
-            assertThat(timed("medium", "success", "none")).isEqualTo(1);
-            assertThat(timed("high", "success", "none")).isEqualTo(2);
-            assertThat(waited("high")).isEqualTo(2);
+            assertThat(timerCount("medium", "success", "none")).isEqualTo(1);
+            assertThat(timerCount("high", "success", "none")).isEqualTo(2);
+            assertThat(waitCount("high")).isEqualTo(2);
         });
     }
 
     @Test
-    void anOperationThatFailsIsTimedWithItsErrorAndSoIsItsRollback() {
+    void failedOperationAndItsRollbackAreTimed() {
         Operation<String> failing = Operation.<String>of("ship", context -> {
                     throw new IllegalStateException();
                 })
@@ -104,13 +104,13 @@ class OperationMetersTests {
         assertThatThrownBy(() -> operations.execute(failing)).isInstanceOf(IllegalStateException.class);
 
         await().untilAsserted(() -> {
-            assertThat(timed("medium", "failed", "IllegalStateException")).isEqualTo(1);
+            assertThat(timerCount("medium", "failed", "IllegalStateException")).isEqualTo(1);
             assertThat(rollbacks("success")).isEqualTo(1);
         });
     }
 
     @Test
-    void aFailedRollbackIsCountedApart() {
+    void failedRollbackIsCountedSeparately() {
         Operation<String> failing = Operation.<String>of("ship", context -> {
                     throw new IllegalStateException();
                 })
@@ -125,7 +125,7 @@ class OperationMetersTests {
     }
 
     @Test
-    void gaugesTellWhoRunsAndWhoWaits() throws Exception {
+    void gaugesReportRunningAndWaitingOperations() throws Exception {
         OperationHandle<String> running = operations.submit(blocking("first"));
         await().until(() -> gauge("running") == 1);
         OperationHandle<String> queued = operations.submit(ship().withPriority(Priority.LOW));
@@ -140,22 +140,22 @@ class OperationMetersTests {
         queued.settled().join();
         await().untilAsserted(() ->
                 assertThat(counter("unstarted", "outcome", "cancelled")).isEqualTo(1));
-        go.countDown();
+        release.countDown();
         dependent.settled().join();
         assertThat(gauge("running")).isZero();
     }
 
     @Test
-    void whatRunsWithinATurnHasNotWaitedForOne() throws Exception {
+    void nestedOperationRecordsNoWaitTime() throws Exception {
         operations.execute(Operation.of("outer", context -> context.execute(ship())));
 
         await().untilAsserted(
-                        () -> assertThat(timed("medium", "success", "none")).isEqualTo(1));
-        await().untilAsserted(() -> assertThat(waited("medium")).isEqualTo(1));
+                        () -> assertThat(timerCount("medium", "success", "none")).isEqualTo(1));
+        await().untilAsserted(() -> assertThat(waitCount("medium")).isEqualTo(1));
     }
 
     @Test
-    void theTimeIsThatOfTheTurnWithItsRollbacks() {
+    void recordedTimeIncludesRollbacks() {
         RollbackReport rollback = new RollbackReport("1", "ship", 1, Duration.ofSeconds(3), false, null);
         meters.over(
                 report("ship", OperationOutcome.FAILED, BodyOutcome.FAILED, new IllegalStateException(), rollback),
@@ -166,10 +166,10 @@ class OperationMetersTests {
     }
 
     @Test
-    void noMeterIsTaggedWithAnIdOrAKey() throws Exception {
+    void metersAreNotTaggedWithIdsOrKeys() throws Exception {
         operations.execute(ship().withId("id-1").withKey("key-1"));
 
-        await().until(() -> waited("medium") == 1);
+        await().until(() -> waitCount("medium") == 1);
         assertThat(registry.getMeters())
                 .flatExtracting(meter -> meter.getId().getTags())
                 .extracting(Tag::getValue)
@@ -178,7 +178,7 @@ class OperationMetersTests {
     }
 
     @Test
-    void theTagsOfAMeterAreAlwaysTheSame() {
+    void meterAlwaysHasSameTagKeys() {
         meters.over(
                 report("ship", OperationOutcome.SUCCEEDED, BodyOutcome.SUCCEEDED, null),
                 new OperationObservationContext("box", "1", "ship", "ship", Priority.MEDIUM));
@@ -188,15 +188,15 @@ class OperationMetersTests {
 
         registry.getMeters().stream()
                 .collect(Collectors.groupingBy(meter -> meter.getId().getName(), Collectors.toList()))
-                .forEach((name, same) -> assertThat(
-                                same.stream().map(OperationMetersTests::keys).distinct())
+                .forEach((name, metersOfName) -> assertThat(
+                                metersOfName.stream().map(OperationMetersTests::keys).distinct())
                         .as(name)
                         .hasSize(1));
     }
 
     @Test
-    void tooManyNamesShareOne() {
-        for (int i = 0; i < LimitedNames.MOST + 5; i++) {
+    void excessNamesShareOneTag() {
+        for (int i = 0; i < LimitedNames.MAX_NAMES + 5; i++) {
             meters.over(
                     report("name-" + i, OperationOutcome.SUCCEEDED, BodyOutcome.SUCCEEDED, null),
                     new OperationObservationContext("box", "1", "ship", "ship", Priority.MEDIUM));
@@ -212,7 +212,7 @@ class OperationMetersTests {
     }
 
     @Test
-    void twoRegistriesAreRefused() {
+    void secondRegistryIsRejected() {
         assertThatThrownBy(() -> meters.bindTo(new SimpleMeterRegistry()))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("meters of operations")
@@ -225,7 +225,7 @@ class OperationMetersTests {
 
     private Operation<String> blocking(String name) {
         return Operation.of(name, context -> {
-            go.await();
+            release.await();
             return "done";
         });
     }
@@ -256,7 +256,7 @@ class OperationMetersTests {
     }
 
     /** Returns the count of the operation timer, or zero if it does not exist yet. */
-    private long timed(String priority, String outcome, String error) {
+    private long timerCount(String priority, String outcome, String error) {
         return registry
                 .find("coordination.operation")
                 .tags("executor", "box", "name", "ship", "priority", priority, "outcome", outcome, "error", error)
@@ -283,7 +283,7 @@ class OperationMetersTests {
                 .sum();
     }
 
-    private long waited(String priority) {
+    private long waitCount(String priority) {
         return registry.get("coordination.operation.wait")
                 .tags("executor", "box", "priority", priority)
                 .timer()

@@ -1,12 +1,12 @@
 package io.coordination.spring.page;
 
-import static io.coordination.jdbc.CopiesOnAStore.eventually;
+import static io.coordination.jdbc.StoreBackedInstances.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.coordination.channel.Cause;
 import io.coordination.channel.PeerChannel;
-import io.coordination.jdbc.CopiesOnAStore;
+import io.coordination.jdbc.StoreBackedInstances;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.Lease;
 import io.coordination.lock.LeaseState;
@@ -31,7 +31,7 @@ import tools.jackson.databind.json.JsonMapper;
 class PageAccessTests {
 
     @RegisterExtension
-    final CopiesOnAStore copies = new CopiesOnAStore();
+    final StoreBackedInstances copies = new StoreBackedInstances();
 
     @ParameterizedTest
     @ValueSource(

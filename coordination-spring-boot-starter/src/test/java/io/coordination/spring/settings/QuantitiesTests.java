@@ -31,7 +31,7 @@ class QuantitiesTests {
         "pt5s,PT5S",
         "250 µs,PT0.00025S"
     })
-    void readsADuration(String text, Duration expected) {
+    void parsesDuration(String text, Duration expected) {
         assertThat(Quantities.duration(text)).isEqualTo(expected);
     }
 
@@ -55,14 +55,14 @@ class QuantitiesTests {
                 "30s # half a minute",
                 "99999999999999999999 days"
             })
-    void refusesADurationWithAnExample(String text) {
+    void rejectsInvalidDurationWithExample(String text) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Quantities.duration(text))
                 .withMessage("\"" + text + "\" is not a duration. Write it as 30s, 500ms, 1m30s, 2h or 7d.");
     }
 
     @Test
-    void refusesADurationWithoutAUnit() {
+    void rejectsDurationWithoutUnit() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Quantities.duration("10 "))
                 .withMessageEndingWith("has no unit. Write 10s, or 10ms if you mean milliseconds.");
@@ -70,13 +70,13 @@ class QuantitiesTests {
 
     @ParameterizedTest
     @CsvSource({"512 bytes,512", "64k,65536", "16 mb,16777216", "16MiB,16777216", "1.5M,1572864", "1Gi,1073741824"})
-    void readsASize(String text, long bytes) {
+    void parsesSize(String text, long bytes) {
         assertThat(Quantities.size(text).toBytes()).isEqualTo(bytes);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"MB", "1,5MB", "1.024KB", "16 megs"})
-    void refusesASizeWithAnExample(String text) {
+    void rejectsInvalidSizeWithExample(String text) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Quantities.size(text))
                 .withMessageContaining("16MB");
@@ -90,7 +90,7 @@ class QuantitiesTests {
         "1e3,digits only",
         "2147483648,maximum is"
     })
-    void refusesANumberWithAdvice(String text, String advice) {
+    void rejectsInvalidNumberWithAdvice(String text, String advice) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Quantities.number(text))
                 .withMessageContaining(advice);

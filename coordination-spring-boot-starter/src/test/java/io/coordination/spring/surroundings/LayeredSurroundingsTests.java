@@ -33,29 +33,29 @@ class LayeredSurroundingsTests {
             null,
             Instant.EPOCH);
 
-    private final List<String> said = new ArrayList<>();
+    private final List<String> events = new ArrayList<>();
 
     @Test
-    void theFirstIsEnteredFirstAndLeftLast() {
-        Surrounding surrounding = around(new Layer("a"), new Layer("b"));
+    void firstLayerIsEnteredFirstAndClosedLast() {
+        Surrounding surrounding = layered(new Layer("a"), new Layer("b"));
 
         surrounding.enter().close();
 
-        assertThat(said).containsExactly("a in", "b in", "b out", "a out");
+        assertThat(events).containsExactly("a in", "b in", "b out", "a out");
     }
 
     @Test
-    void whatWasEnteredIsLeftWhenTheNextCannotBeEntered() {
-        Surrounding surrounding = around(new Layer("a"), new Broken("b"), new Layer("c"));
+    void enteredLayersAreClosedWhenNextFailsToEnter() {
+        Surrounding surrounding = layered(new Layer("a"), new FailingOnEnterAndEnd("b"), new Layer("c"));
 
         assertThatThrownBy(surrounding::enter).hasMessage("b in");
 
-        assertThat(said).containsExactly("a in", "a out");
+        assertThat(events).containsExactly("a in", "a out");
     }
 
     @Test
-    void allAreLeftAlthoughSomeCannotBe() {
-        Scope scope = around(new Layer("a"), new Stuck("b"), new Stuck("c")).enter();
+    void allLayersAreClosedEvenIfSomeFail() {
+        Scope scope = layered(new Layer("a"), new FailingOnClose("b"), new FailingOnClose("c")).enter();
 
         assertThatThrownBy(scope::close)
                 .hasMessage("c out")
@@ -63,19 +63,19 @@ class LayeredSurroundingsTests {
                         .singleElement()
                         .hasToString("java.lang.IllegalStateException: b out"));
 
-        assertThat(said).containsExactly("a in", "a out");
+        assertThat(events).containsExactly("a in", "a out");
     }
 
     @Test
-    void allAreToldOfTheEndAlthoughOneFails() {
-        Surrounding surrounding = around(new Broken("a"), new Layer("b"));
+    void allLayersAreNotifiedOfEndEvenIfOneFails() {
+        Surrounding surrounding = layered(new FailingOnEnterAndEnd("a"), new Layer("b"));
 
         assertThatThrownBy(() -> surrounding.ended(REPORT)).hasMessage("a end");
 
-        assertThat(said).containsExactly("b end");
+        assertThat(events).containsExactly("b end");
     }
 
-    private static Surrounding around(OperationSurroundings... layers) {
+    private static Surrounding layered(OperationSurroundings... layers) {
         return new LayeredSurroundings(List.of(layers)).of("1", Operation.of("ship", context -> "done"));
     }
 
@@ -92,58 +92,58 @@ class LayeredSurroundingsTests {
             return new Surrounding() {
                 @Override
                 public Scope enter() {
-                    entered();
-                    return Layer.this::left;
+                    onEnter();
+                    return Layer.this::onClose;
                 }
 
                 @Override
                 public void ended(OperationReport report) {
-                    over();
+                    onEnd();
                 }
             };
         }
 
-        void entered() {
-            said.add(name + " in");
+        void onEnter() {
+            events.add(name + " in");
         }
 
-        void left() {
-            said.add(name + " out");
+        void onClose() {
+            events.add(name + " out");
         }
 
-        void over() {
-            said.add(name + " end");
+        void onEnd() {
+            events.add(name + " end");
         }
     }
 
-    private final class Broken extends Layer {
+    private final class FailingOnEnterAndEnd extends Layer {
 
-        Broken(String name) {
+        FailingOnEnterAndEnd(String name) {
             super(name);
         }
 
         @Override
-        void entered() {
+        void onEnter() {
             throw new IllegalStateException(name + " in");
         }
 
         @Override
-        void over() {
+        void onEnd() {
             throw new IllegalStateException(name + " end");
         }
     }
 
-    private final class Stuck extends Layer {
+    private final class FailingOnClose extends Layer {
 
-        Stuck(String name) {
+        FailingOnClose(String name) {
             super(name);
         }
 
         @Override
-        void entered() {}
+        void onEnter() {}
 
         @Override
-        void left() {
+        void onClose() {
             throw new IllegalStateException(name + " out");
         }
     }

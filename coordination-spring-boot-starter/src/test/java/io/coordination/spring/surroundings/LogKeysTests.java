@@ -18,9 +18,9 @@ class LogKeysTests {
     }
 
     @Test
-    void linesOfAnOperationHaveItsIdAndName() {
-        try (Scope inside = enter("1", "ship")) {
-            assertThat(inside).isNotNull();
+    void mdcContainsOperationIdAndName() {
+        try (Scope scope = enter("1", "ship")) {
+            assertThat(scope).isNotNull();
             assertThat(MDC.get("operation.id")).isEqualTo("1");
             assertThat(MDC.get("operation.name")).isEqualTo("ship");
         }
@@ -29,7 +29,7 @@ class LogKeysTests {
     }
 
     @Test
-    void afterAnInnerOperationTheOuterOneIsThereAgain() {
+    void outerKeysAreRestoredAfterNestedOperation() {
         MDC.put("user", "ada");
         try (Scope outer = enter("1", "ship")) {
             enter("2", "pack").close();

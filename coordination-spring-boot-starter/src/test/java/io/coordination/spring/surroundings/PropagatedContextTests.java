@@ -20,15 +20,15 @@ class PropagatedContextTests {
             .build());
 
     @Test
-    void whatTheGiverHadIsThereOnAnotherThreadAndGoneAfterwards() {
+    void submitterContextIsPropagatedAndThenRestored() {
         USER.set("ada");
-        Surrounding surrounding = given();
+        Surrounding surrounding = capture();
         USER.remove();
 
         CompletableFuture.runAsync(() -> {
                     USER.set("bob");
-                    try (Scope inside = surrounding.enter()) {
-                        assertThat(inside).isNotNull();
+                    try (Scope scope = surrounding.enter()) {
+                        assertThat(scope).isNotNull();
                         assertThat(USER.get()).isEqualTo("ada");
                     }
                     assertThat(USER.get()).isEqualTo("bob");
@@ -38,12 +38,12 @@ class PropagatedContextTests {
     }
 
     @Test
-    void whatTheGiverDidNotHaveIsNotThere() {
-        Surrounding surrounding = given();
+    void valuesMissingOnSubmitterAreCleared() {
+        Surrounding surrounding = capture();
         USER.set("bob");
 
-        try (Scope inside = surrounding.enter()) {
-            assertThat(inside).isNotNull();
+        try (Scope scope = surrounding.enter()) {
+            assertThat(scope).isNotNull();
             assertThat(USER.get()).isNull();
         }
 
@@ -51,7 +51,7 @@ class PropagatedContextTests {
         USER.remove();
     }
 
-    private Surrounding given() {
+    private Surrounding capture() {
         return context.of("1", Operation.of("ship", running -> "done"));
     }
 }

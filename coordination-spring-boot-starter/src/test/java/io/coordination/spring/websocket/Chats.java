@@ -1,6 +1,6 @@
 package io.coordination.spring.websocket;
 
-import static io.coordination.jdbc.CopiesOnAStore.eventually;
+import static io.coordination.jdbc.StoreBackedInstances.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.redis.RealRedis;
@@ -76,7 +76,7 @@ final class Chats implements AfterEachCallback {
                         "coordination.node-id=" + node,
                         "coordination.peers.address=localhost",
                         "coordination.websocket.span-instances=true")
-                .properties(propertiesOf(links).toArray(String[]::new))
+                .properties(propertiesFor(links).toArray(String[]::new))
                 .properties(properties)
                 .initializers((GenericApplicationContext context) -> {
                     if (links == Links.THROUGH_STORE) {
@@ -91,7 +91,7 @@ final class Chats implements AfterEachCallback {
         return instance;
     }
 
-    private List<String> propertiesOf(Links links) {
+    private List<String> propertiesFor(Links links) {
         return switch (links) {
             case DIRECT ->
                 List.of(
@@ -129,7 +129,7 @@ final class Chats implements AfterEachCallback {
 
     static final class Browser extends StompSessionHandlerAdapter {
         /** The payloads of all frames except probes. */
-        final List<String> heard = new CopyOnWriteArrayList<>();
+        final List<String> received = new CopyOnWriteArrayList<>();
 
         final Set<String> headerNames = ConcurrentHashMap.newKeySet();
         private final Set<String> probes = ConcurrentHashMap.newKeySet();
@@ -157,7 +157,7 @@ final class Chats implements AfterEachCallback {
         public void handleFrame(StompHeaders headers, Object payload) {
             headerNames.addAll(headers.keySet());
             String text = (String) payload;
-            (text.startsWith(PROBE) ? probes : heard).add(text);
+            (text.startsWith(PROBE) ? probes : received).add(text);
         }
     }
 

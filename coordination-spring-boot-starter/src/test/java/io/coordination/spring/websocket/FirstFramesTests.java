@@ -1,6 +1,6 @@
 package io.coordination.spring.websocket;
 
-import static io.coordination.jdbc.CopiesOnAStore.eventually;
+import static io.coordination.jdbc.StoreBackedInstances.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.spring.websocket.Chats.Browser;
@@ -26,22 +26,22 @@ class FirstFramesTests {
 
     @ParameterizedTest
     @EnumSource
-    void aNewInstanceKnowsTheUsersOfOthersWhenItIsReady(Links links, CapturedOutput output) throws Exception {
+    void newInstanceKnowsRemoteUsersWhenReady(Links links, CapturedOutput output) throws Exception {
         Browser ada = browserOfFirstInstance(links);
 
         chats.start("b", links, Runner.class);
 
-        eventually(() -> assertThat(ada.heard).containsExactlyInAnyOrder("1 user", "for ada"));
+        eventually(() -> assertThat(ada.received).containsExactlyInAnyOrder("1 user", "for ada"));
         assertThat(output).doesNotContain("has not received the subscriptions");
     }
 
     @Test
-    void aFrameThatIsSentWhileListenersStartWaitsForTheSubscriptions() throws Exception {
+    void frameSentDuringStartupWaitsForSubscriptions() throws Exception {
         Browser ada = browserOfFirstInstance(Links.THROUGH_STORE);
 
         chats.start("b", Links.THROUGH_STORE, EarlySender.class);
 
-        eventually(() -> assertThat(ada.heard).containsExactly("early"));
+        eventually(() -> assertThat(ada.received).containsExactly("early"));
     }
 
     private Browser browserOfFirstInstance(Links links) throws Exception {

@@ -20,12 +20,12 @@ import org.springframework.beans.factory.support.StaticListableBeanFactory;
 import org.springframework.messaging.MessageHeaders;
 
 class FrameForwarderTests {
-    private static final List<ProcessId> TO = List.of(new ProcessId("b", 1));
+    private static final List<ProcessId> TARGETS = List.of(new ProcessId("b", 1));
     private static final MessageHeaders HEADERS = new MessageHeaders(Map.of());
 
     private final VirtualTime time = new VirtualTime();
     private final InMemoryNetwork network = new InMemoryNetwork(time, time, Duration.ofMillis(1), 1_000_000_000);
-    private final CompletableFuture<Void> brokerGoesOn = new CompletableFuture<>();
+    private final CompletableFuture<Void> brokerUnblocked = new CompletableFuture<>();
     private final Map<String, PeerChannel> channels = new HashMap<>();
     private final FrameForwarder sender = start("a");
     private final FrameForwarder receiver = start("b");
@@ -35,7 +35,7 @@ class FrameForwarderTests {
                 .members(Map.of("a", InMemoryNetwork.address("a"), "b", InMemoryNetwork.address("b")))
                 .secret(Secret.of("a secret for tests only"))
                 .build();
-        FrameForwarder frames = new FrameForwarder(channel, message -> brokerGoesOn.join());
+        FrameForwarder frames = new FrameForwarder(channel, message -> brokerUnblocked.join());
         frames.start();
         channel.start();
         channels.put(node, channel);
@@ -44,27 +44,27 @@ class FrameForwarderTests {
     }
 
     @Test
-    void aSlowLinkLosesFramesAndTheSenderDoesNotWait() {
-        IntStream.range(0, 500).forEach(i -> sender.forward(TO, new byte[50_000], HEADERS));
+    void slowLinkDropsFramesWithoutBlockingSender() {
+        IntStream.range(0, 500).forEach(i -> sender.forward(TARGETS, new byte[50_000], HEADERS));
         assertThat(sender.sent.sum()).isBetween(80L, 90L);
         assertThat(sender.dropped.sum()).isEqualTo(500 - sender.sent.sum());
     }
 
     @Test
-    void aSlowBrokerLosesFramesBeyondItsQueue() {
+    void slowBrokerDropsFramesWhenQueueIsFull() {
         for (int i = 0; i < 500; i++) {
-            sender.forward(TO, new byte[50_000], HEADERS);
+            sender.forward(TARGETS, new byte[50_000], HEADERS);
             time.advance(Duration.ofMillis(3));
         }
-        brokerGoesOn.complete(null);
+        brokerUnblocked.complete(null);
         assertThat(receiver.dropped.sum()).isBetween(160L, 170L);
         await().until(() -> receiver.received.sum() + receiver.dropped.sum() == 500);
     }
 
     @Test
-    void theStopWaitsForFramesBeyondTheWindowOfASlowLink() {
-        brokerGoesOn.complete(null);
-        IntStream.range(0, 40).forEach(i -> sender.forward(TO, new byte[50_000], HEADERS));
+    void shutdownWaitsForFramesQueuedOnSlowLink() {
+        brokerUnblocked.complete(null);
+        IntStream.range(0, 40).forEach(i -> sender.forward(TARGETS, new byte[50_000], HEADERS));
         Thread stop = new Thread(() -> new BrokerShutdown(new StaticListableBeanFactory()).flush(channels.get("a")));
 
         stop.start();
@@ -83,8 +83,8 @@ class FrameForwarderTests {
     }
 
     @Test
-    void aFrameThatIsTooLargeIsCounted() {
-        sender.forward(TO, new byte[BrokerFrame.LONGEST], HEADERS);
+    void oversizedFrameIsCountedAsDropped() {
+        sender.forward(TARGETS, new byte[BrokerFrame.MAX_LENGTH], HEADERS);
         assertThat(sender.dropped.sum()).isEqualTo(1);
     }
 }

@@ -1,6 +1,6 @@
 package io.coordination.spring.websocket;
 
-import static io.coordination.jdbc.CopiesOnAStore.eventually;
+import static io.coordination.jdbc.StoreBackedInstances.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.channel.Channel;
@@ -28,7 +28,7 @@ class LastFramesTests {
     private static final int SESSIONS = 30;
 
     /** The frames add up to seven times the window of a link. */
-    private static final int FRAMES_OF_SESSION = 15;
+    private static final int FRAMES_PER_SESSION = 15;
 
     private static final String PADDING = " ".repeat(4_000);
 
@@ -39,37 +39,37 @@ class LastFramesTests {
     @CsvSource({"DIRECT,graceful,false", "THROUGH_STORE,immediate,false", "LISTED,immediate,true"})
     void framesAboutClosedSessionsReachAnotherInstance(Links links, String shutdown, boolean hasBrokerExecutor)
             throws Exception {
-        var stays = chats.start("a", links, Object.class);
-        var goes = chats.start(
+        var remaining = chats.start("a", links, Object.class);
+        var stopping = chats.start(
                 "b", links, Presence.class, "server.shutdown=" + shutdown, "chat.broker-executor=" + hasBrokerExecutor);
-        Browser ada = chats.connect(stays, "ada").subscribe("/topic/presence");
-        ada.awaitProbe(goes, "/topic/presence");
+        Browser ada = chats.connect(remaining, "ada").subscribe("/topic/presence");
+        ada.awaitProbe(stopping, "/topic/presence");
         for (int i = 0; i < SESSIONS; i++) {
-            chats.connect(goes, "user" + i);
+            chats.connect(stopping, "user" + i);
         }
 
-        goes.close();
+        stopping.close();
 
-        eventually(() -> assertThat(ada.heard.size()).isEqualTo(SESSIONS * FRAMES_OF_SESSION));
+        eventually(() -> assertThat(ada.received.size()).isEqualTo(SESSIONS * FRAMES_PER_SESSION));
     }
 
     @Test
-    void theStopWaitsForAnAsynchronousListener() throws Exception {
-        var stays = chats.start("a", Links.DIRECT, Object.class);
-        var goes = chats.start("b", Links.DIRECT, SlowPresence.class);
-        Browser ada = chats.connect(stays, "ada").subscribe("/topic/presence");
-        ada.awaitProbe(goes, "/topic/presence");
-        chats.connect(goes, "bob");
+    void shutdownWaitsForAsyncListener() throws Exception {
+        var remaining = chats.start("a", Links.DIRECT, Object.class);
+        var stopping = chats.start("b", Links.DIRECT, SlowPresence.class);
+        Browser ada = chats.connect(remaining, "ada").subscribe("/topic/presence");
+        ada.awaitProbe(stopping, "/topic/presence");
+        chats.connect(stopping, "bob");
 
-        goes.close();
+        stopping.close();
 
-        eventually(() -> assertThat(ada.heard).containsExactly("bob has left"));
+        eventually(() -> assertThat(ada.received).containsExactly("bob has left"));
     }
 
     record Presence(SimpMessagingTemplate template) {
         @EventListener
         void announce(SessionDisconnectEvent event) {
-            for (int i = 0; i < FRAMES_OF_SESSION; i++) {
+            for (int i = 0; i < FRAMES_PER_SESSION; i++) {
                 template.convertAndSend("/topic/presence", event.getUser().getName() + PADDING);
             }
         }

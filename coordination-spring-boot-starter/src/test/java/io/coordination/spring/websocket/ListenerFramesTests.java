@@ -1,6 +1,6 @@
 package io.coordination.spring.websocket;
 
-import static io.coordination.jdbc.CopiesOnAStore.eventually;
+import static io.coordination.jdbc.StoreBackedInstances.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.annotation.CausalListener;
@@ -72,7 +72,7 @@ class ListenerFramesTests {
     }
 
     @Test
-    void eachListenerThatSendsFromSeveralInstancesIsNamedOnce(CapturedOutput output) throws Exception {
+    void duplicatingListenerIsReportedOnce(CapturedOutput output) throws Exception {
         start(Duplicating.class);
         for (var instance : List.of(a, b)) {
             var unused = instance.getBean(CrossInstanceSynchronizer.class)
@@ -88,13 +88,13 @@ class ListenerFramesTests {
             publish("orders", "order");
         }
 
-        eventually(() -> assertThat(ada.heard).hasSize(12).containsOnly("sale", "order", "api"));
+        eventually(() -> assertThat(ada.received).hasSize(12).containsOnly("sale", "order", "api"));
         assertThat(warnedListeners(output)).containsExactlyInAnyOrder("board", "notes", "api");
         assertThat(ada.headerNames).noneMatch(name -> name.startsWith("coordination"));
     }
 
     @Test
-    void localFramesAndSingleSendersReachEachBrowserOnceWithoutAWarning(CapturedOutput output) throws Exception {
+    void nonDuplicatingSendersCauseNoWarning(CapturedOutput output) throws Exception {
         start(SendingOnce.class);
         Browser secondTab = browser(b);
 
@@ -102,9 +102,9 @@ class ListenerFramesTests {
         publish("orders", "order");
 
         for (Browser browser : List.of(ada, secondTab)) {
-            eventually(() -> assertThat(browser.heard).contains("sale", "sale for ada", "sale of a", "order"));
+            eventually(() -> assertThat(browser.received).contains("sale", "sale for ada", "sale of a", "order"));
             awaitEarlierFrames(browser);
-            assertThat(browser.heard).hasSize(4);
+            assertThat(browser.received).hasSize(4);
             assertThat(browser.headerNames).contains("priority").noneMatch(name -> name.startsWith("coordination"));
         }
         assertThat(warnedListeners(output)).isEmpty();

@@ -58,21 +58,21 @@ class ReleasedFramesTests {
             "nativeHeaders",
             Map.of("team", List.of("red", "blue")))));
 
-    private final Link link = new Link();
-    private final BlockingQueue<Message<?>> atBroker = new LinkedBlockingQueue<>();
-    private final FrameForwarder frames = new FrameForwarder(link, atBroker::add);
+    private final FakeChannel channel = new FakeChannel();
+    private final BlockingQueue<Message<?>> brokerMessages = new LinkedBlockingQueue<>();
+    private final FrameForwarder frames = new FrameForwarder(channel, brokerMessages::add);
 
     @Test
-    void aFrameIsWrittenAndRead() throws Exception {
+    void frameIsWrittenAndRead() throws Exception {
         String released =
                 "007474035b315d00047465616d0372656400047465616d04626c75650305707269636503392e350404706169640474727565010b636f6e74656e7454797065106170706c69636174696f6e2f6a736f6e02057365617473023132010f73696d7044657374696e6174696f6e0b2f746f7069632f73c3bc64";
         frames.start();
 
         frames.forward(List.of(OTHER), "[1]".getBytes(UTF_8), HEADERS);
-        link.deliver(FRAMES, released);
+        channel.deliver(FRAMES, released);
 
-        assertThat(link.next(FRAMES)).isEqualTo(released);
-        Message<?> read = atBroker.take();
+        assertThat(channel.next(FRAMES)).isEqualTo(released);
+        Message<?> read = brokerMessages.take();
         assertThat((byte[]) read.getPayload()).asString(UTF_8).isEqualTo("[1]");
         Map<String, Object> expected = new HashMap<>(HEADERS);
         expected.keySet().removeAll(List.of(MessageHeaders.ID, MessageHeaders.TIMESTAMP));
@@ -80,7 +80,7 @@ class ReleasedFramesTests {
     }
 
     @Test
-    void aLargeFrameIsWrittenAndReadInParts() throws Exception {
+    void largeFrameIsWrittenAndReadInParts() throws Exception {
         byte[] payload = new byte[61_440];
         // Frame number, frame length and part length, followed by the frame, which starts with its payload length
         List<String> released =
@@ -89,45 +89,45 @@ class ReleasedFramesTests {
 
         frames.forward(List.of(OTHER), payload, new MessageHeaders(Map.of()));
         for (String part : released) {
-            link.deliver(FRAMES, part);
+            channel.deliver(FRAMES, part);
         }
 
-        assertThat(List.of(link.next(FRAMES), link.next(FRAMES))).isEqualTo(released);
-        assertThat(atBroker.take().getPayload()).isEqualTo(payload);
+        assertThat(List.of(channel.next(FRAMES), channel.next(FRAMES))).isEqualTo(released);
+        assertThat(brokerMessages.take().getPayload()).isEqualTo(payload);
     }
 
     @Test
     void subscriptionsAreWrittenAndRead() throws Exception {
-        String nothingYet = "0201";
+        String emptyBatch = "0201";
         String destination = "0400" + "0101" + "082f746f7069632f2a";
         String session = "0600" + "0102" + "03616461" + "027331";
         String withoutDestination = "0800" + "0001" + "082f746f7069632f2a";
         String subscriptionOfSession = "0800" + "0104" + "03626f62" + "027332" + "0130" + "082f746f7069632f2a";
-        String sendAllAgain = "01";
+        String resyncRequest = "01";
         DefaultSimpUserRegistry local = new DefaultSimpUserRegistry();
         SpanningUserRegistry users = new SpanningUserRegistry(local, local);
-        Subscriptions subscriptions = new Subscriptions(link, users, new AntPathMatcher());
+        Subscriptions subscriptions = new Subscriptions(channel, users, new AntPathMatcher());
         VirtualTime time = new VirtualTime();
         subscriptions.start(time, time);
 
-        link.watcher.accept(new MemberChange(member(null, MemberState.GONE), member(OTHER, MemberState.UP)));
-        assertThat(link.next(SUBSCRIPTIONS)).isEqualTo(nothingYet);
+        channel.watcher.accept(new MemberChange(member(null, MemberState.GONE), member(OTHER, MemberState.UP)));
+        assertThat(channel.next(SUBSCRIPTIONS)).isEqualTo(emptyBatch);
         subscriptions.subscribed("s1", "0", "/topic/*");
-        assertThat(link.next(SUBSCRIPTIONS)).isEqualTo(destination);
+        assertThat(channel.next(SUBSCRIPTIONS)).isEqualTo(destination);
         SimpMessageHeaderAccessor connected = SimpMessageHeaderAccessor.create(SimpMessageType.CONNECT_ACK);
         connected.setSessionId("s1");
         users.onApplicationEvent(new SessionConnectedEvent(
                 this, MessageBuilder.createMessage(new byte[0], connected.getMessageHeaders()), () -> "ada"));
-        assertThat(link.next(SUBSCRIPTIONS)).isEqualTo(session);
+        assertThat(channel.next(SUBSCRIPTIONS)).isEqualTo(session);
         subscriptions.unsubscribed("s1", "0");
-        assertThat(link.next(SUBSCRIPTIONS)).isEqualTo(withoutDestination);
+        assertThat(channel.next(SUBSCRIPTIONS)).isEqualTo(withoutDestination);
 
         // The last batch repeats a number, which the receiver treats as a gap
-        for (String batch : List.of(nothingYet, destination, session, subscriptionOfSession, withoutDestination)) {
-            link.deliver(SUBSCRIPTIONS, batch);
+        for (String batch : List.of(emptyBatch, destination, session, subscriptionOfSession, withoutDestination)) {
+            channel.deliver(SUBSCRIPTIONS, batch);
         }
-        assertThat(link.next(SUBSCRIPTIONS)).isEqualTo(sendAllAgain);
-        assertThat(subscriptions.hasAllOf(OTHER)).isTrue();
+        assertThat(channel.next(SUBSCRIPTIONS)).isEqualTo(resyncRequest);
+        assertThat(subscriptions.isSynchronizedWith(OTHER)).isTrue();
         assertThat(subscriptions.remote.subscribersOf("/topic/seats")).containsExactly(OTHER);
         assertThat(users.findSubscriptions(any -> true))
                 .extracting(SimpSubscription::getDestination)
@@ -139,7 +139,7 @@ class ReleasedFramesTests {
     }
 
     /** A channel to an instance of the released version, which exchanges messages as hexadecimal strings. */
-    private static final class Link implements Channel {
+    private static final class FakeChannel implements Channel {
 
         private final Map<String, Receiver> receivers = new HashMap<>();
         private final BlockingQueue<Map.Entry<String, Body>> sent = new LinkedBlockingQueue<>();

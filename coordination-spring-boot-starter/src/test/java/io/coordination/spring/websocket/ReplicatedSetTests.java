@@ -19,73 +19,73 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ReplicatedSetTests {
     private static final ProcessId OTHER = new ProcessId("other", 1);
 
-    private static final class End implements ReplicatedSet.Outlet {
+    private static final class Endpoint implements ReplicatedSet.Callbacks {
         final ReplicatedSet set = new ReplicatedSet(this);
-        final Set<List<String>> own = new HashSet<>();
-        final Set<List<String>> copy = new HashSet<>();
-        final Queue<Body> underWay = new ArrayDeque<>();
+        final Set<List<String>> localFacts = new HashSet<>();
+        final Set<List<String>> replica = new HashSet<>();
+        final Queue<Body> inFlight = new ArrayDeque<>();
 
         @Override
         public boolean send(ProcessId to, Body body) {
-            return underWay.size() < 3 && underWay.add(body);
+            return inFlight.size() < 3 && inFlight.add(body);
         }
 
         @Override
         public void added(ProcessId owner, List<String> fact) {
-            assertThat(copy.add(fact)).isTrue();
+            assertThat(replica.add(fact)).isTrue();
         }
 
         @Override
         public void removed(ProcessId owner, List<String> fact) {
-            assertThat(copy.remove(fact)).isTrue();
+            assertThat(replica.remove(fact)).isTrue();
         }
 
-        void deliverTo(End other) throws MalformedMessageException {
-            while (!underWay.isEmpty()) {
-                other.set.received(OTHER, underWay.remove());
+        void deliverTo(Endpoint other) throws MalformedMessageException {
+            while (!inFlight.isEmpty()) {
+                other.set.received(OTHER, inFlight.remove());
             }
         }
     }
 
     @Test
-    void copiesAgreeAfterLossesFullLinksAndPartings() throws MalformedMessageException {
+    void replicasConvergeAfterLossesAndReconnects() throws MalformedMessageException {
         for (int seed = 0; seed < 300; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
-            List<End> ends = List.of(new End(), new End());
-            ends.forEach(end -> end.set.linked(OTHER));
+            List<Endpoint> endpoints = List.of(new Endpoint(), new Endpoint());
+            endpoints.forEach(endpoint -> endpoint.set.linked(OTHER));
             for (int step = 0; step < 300; step++) {
-                int which = random.nextInt(2);
-                step(ends.get(which), ends.get(1 - which), random);
+                int index = random.nextInt(2);
+                step(endpoints.get(index), endpoints.get(1 - index), random);
             }
             for (int round = 0; round < 10; round++) {
-                ends.get(round % 2).set.beat();
-                ends.get(round % 2).deliverTo(ends.get(1 - round % 2));
+                endpoints.get(round % 2).set.heartbeat();
+                endpoints.get(round % 2).deliverTo(endpoints.get(1 - round % 2));
             }
-            assertThat(ends.get(0).copy.equals(ends.get(1).own)
-                            && ends.get(1).copy.equals(ends.get(0).own))
+            assertThat(endpoints.get(0).replica.equals(endpoints.get(1).localFacts)
+                            && endpoints.get(1).replica.equals(endpoints.get(0).localFacts))
                     .as("seed %d", seed)
                     .isTrue();
         }
     }
 
-    private static void step(End end, End other, SplittableRandom random) throws MalformedMessageException {
+    private static void step(Endpoint endpoint, Endpoint other, SplittableRandom random) throws MalformedMessageException {
         List<String> fact = List.of("x".repeat(3_000) + random.nextInt(30));
         switch (random.nextInt(12)) {
-            case 0 -> end.underWay.poll();
-            case 1 -> end.set.beat();
+            case 0 -> endpoint.inFlight.poll();
+            case 1 -> endpoint.set.heartbeat();
             case 2 -> {
-                end.set.gone(OTHER);
-                end.set.linked(OTHER);
+                endpoint.set.departed(OTHER);
+                endpoint.set.linked(OTHER);
             }
-            case 3, 4 -> end.deliverTo(other);
-            case 5, 6 -> end.set.flush();
+            case 3, 4 -> endpoint.deliverTo(other);
+            case 5, 6 -> endpoint.set.flush();
             case 7, 8 -> {
-                end.own.remove(fact);
-                end.set.remove(fact);
+                endpoint.localFacts.remove(fact);
+                endpoint.set.remove(fact);
             }
             default -> {
-                end.own.add(fact);
-                end.set.add(fact);
+                endpoint.localFacts.add(fact);
+                endpoint.set.add(fact);
             }
         }
     }
@@ -93,49 +93,49 @@ class ReplicatedSetTests {
     /** Eleven of these facts fill a batch, so with 22 facts the last batch is exactly full. */
     @ParameterizedTest
     @ValueSource(ints = {0, 22, 23})
-    void aProcessHasAllFactsAfterTheLastBatchAndKeepsThemWhileTheyComeAgain(int count)
+    void factsAreCompleteAfterLastBatchAndKeptInResync(int count)
             throws MalformedMessageException {
-        End sender = new End();
-        End receiver = new End();
+        Endpoint sender = new Endpoint();
+        Endpoint receiver = new Endpoint();
         IntStream.range(0, count).forEach(i -> sender.set.add(List.of("x".repeat(3_000) + i)));
         sender.set.linked(OTHER);
         receiver.set.linked(OTHER);
 
         sender.set.flush();
-        while (!sender.underWay.isEmpty()) {
-            assertThat(receiver.set.hasAllOf(OTHER)).isFalse();
-            receiver.set.received(OTHER, sender.underWay.remove());
+        while (!sender.inFlight.isEmpty()) {
+            assertThat(receiver.set.isSynchronizedWith(OTHER)).isFalse();
+            receiver.set.received(OTHER, sender.inFlight.remove());
         }
-        assertThat(receiver.set.hasAllOf(OTHER)).isTrue();
+        assertThat(receiver.set.isSynchronizedWith(OTHER)).isTrue();
 
         sender.set.linked(OTHER);
         sender.set.flush();
-        receiver.set.received(OTHER, sender.underWay.remove());
-        assertThat(receiver.copy).hasSize(count);
+        receiver.set.received(OTHER, sender.inFlight.remove());
+        assertThat(receiver.replica).hasSize(count);
     }
 
     @Test
-    void aLostFirstBatchIsAskedForWithoutABeat() throws MalformedMessageException {
-        End sender = new End();
-        End receiver = new End();
+    void lostFirstBatchIsRequestedWithoutHeartbeat() throws MalformedMessageException {
+        Endpoint sender = new Endpoint();
+        Endpoint receiver = new Endpoint();
         sender.set.linked(OTHER);
         receiver.set.linked(OTHER);
         sender.set.flush();
-        sender.underWay.clear();
+        sender.inFlight.clear();
 
-        receiver.set.askIfSilent(OTHER);
+        receiver.set.requestResyncIfNothingReceived(OTHER);
         receiver.deliverTo(sender);
         sender.set.flush();
         sender.deliverTo(receiver);
-        receiver.set.askIfSilent(OTHER);
+        receiver.set.requestResyncIfNothingReceived(OTHER);
 
-        assertThat(receiver.set.hasAllOf(OTHER)).isTrue();
-        assertThat(receiver.underWay).isEmpty();
+        assertThat(receiver.set.isSynchronizedWith(OTHER)).isTrue();
+        assertThat(receiver.inFlight).isEmpty();
     }
 
     @Test
-    void aFactThatIsTooLongIsRefused() {
-        assertThat(new End().set.add(List.of("x".repeat(ReplicatedSet.LONGEST_FACT + 1))))
+    void oversizedFactIsRejected() {
+        assertThat(new Endpoint().set.add(List.of("x".repeat(ReplicatedSet.MAX_FACT_LENGTH + 1))))
                 .isFalse();
     }
 }

@@ -45,17 +45,17 @@ class SpanningBrokerTests {
     private final List<String> members = Stream.of("a", "b")
             .map(node -> "--coordination.peers.members." + node + "=ws://localhost:" + FreePort.find())
             .toList();
-    private final List<String> heard = new CopyOnWriteArrayList<>();
+    private final List<String> received = new CopyOnWriteArrayList<>();
 
     @Test
-    void aClientOfOneInstanceGetsWhatTheOtherSendsToItsTopicAndItsUser() throws Exception {
+    void clientReceivesTopicAndUserFramesOfOtherInstance() throws Exception {
         try (ConfigurableApplicationContext a = start("a");
                 ConfigurableApplicationContext b = start("b")) {
             StompSession session = connect(b);
             StompSessionHandlerAdapter listener = new StompSessionHandlerAdapter() {
                 @Override
                 public void handleFrame(StompHeaders headers, Object payload) {
-                    heard.add(payload + " at " + headers.getDestination());
+                    received.add(payload + " at " + headers.getDestination());
                 }
             };
             session.subscribe("/topic/seats", listener);
@@ -67,7 +67,7 @@ class SpanningBrokerTests {
                 template.convertAndSend("/topic/seats", "sold");
                 template.convertAndSendToUser("bob", "/queue/notes", "for bob");
                 template.convertAndSendToUser("ada", "/queue/notes", "for ada");
-                assertThat(heard).containsOnly("sold at /topic/seats", "for ada at /user/queue/notes");
+                assertThat(received).containsOnly("sold at /topic/seats", "for ada at /user/queue/notes");
             });
             assertThat(a.getBean(SimpUserRegistry.class).getUsers())
                     .extracting(SimpUser::getName)
@@ -80,7 +80,7 @@ class SpanningBrokerTests {
             });
             connect(a);
             SpringApplication.exit(a);
-            Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> heard.contains("left at /topic/seats"));
+            Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> received.contains("left at /topic/seats"));
             session.disconnect();
         }
     }
@@ -94,7 +94,7 @@ class SpanningBrokerTests {
     }
 
     private ConfigurableApplicationContext start(String node) {
-        return new SpringApplicationBuilder(OfOneUser.class)
+        return new SpringApplicationBuilder(SingleUserApplication.class)
                 .properties(
                         "server.port=0",
                         "coordination.node-id=" + node,
@@ -108,7 +108,7 @@ class SpanningBrokerTests {
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration
     @EnableWebSocketMessageBroker
-    static class OfOneUser implements WebSocketMessageBrokerConfigurer {
+    static class SingleUserApplication implements WebSocketMessageBrokerConfigurer {
 
         @Override
         public void registerStompEndpoints(StompEndpointRegistry registry) {

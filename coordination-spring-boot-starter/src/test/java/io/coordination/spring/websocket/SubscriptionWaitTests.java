@@ -36,15 +36,15 @@ class SubscriptionWaitTests {
         return new PeerChannelBuilder(new ProcessId(node, 1), network.transport(node), time, time);
     }
 
-    private PeerChannel copy() {
+    private PeerChannel discoveringChannel() {
         PeerChannel channel = builder("a").discovering(() -> {}).build();
         channel.start();
         return channel;
     }
 
-    private PeerChannel listed(String node, String... receivers) {
+    private PeerChannel listedChannel(String node, String... receivers) {
         PeerChannel channel = builder(node)
-                .members(Stream.of("a", "b", "c").collect(Collectors.toMap(each -> each, InMemoryNetwork::address)))
+                .members(Stream.of("a", "b", "c").collect(Collectors.toMap(member -> member, InMemoryNetwork::address)))
                 .secret(SECRET)
                 .build();
         Stream.of(receivers).forEach(name -> channel.receive(new Destination(name), (from, body) -> {}));
@@ -60,30 +60,30 @@ class SubscriptionWaitTests {
     }
 
     @Test
-    void aCopyThatIsAloneDoesNotWait(CapturedOutput output) {
-        PeerChannel channel = copy();
+    void soleDiscoveringInstanceDoesNotWait(CapturedOutput output) {
+        PeerChannel channel = discoveringChannel();
         channel.discovered(List.of());
         await(channel);
         assertThat(output).doesNotContain(WARNING);
     }
 
     @Test
-    void aCopyWaitsForTheRegistry(CapturedOutput output) {
-        await(copy());
+    void discoveringInstanceWaitsForRegistry(CapturedOutput output) {
+        await(discoveringChannel());
         assertThat(output).contains(WARNING + "the other instances");
     }
 
     @Test
-    void aKilledCopyIsNamedOnceAtTheTimeout(CapturedOutput output) {
-        PeerChannel channel = copy();
+    void killedInstanceIsReportedOnceOnTimeout(CapturedOutput output) {
+        PeerChannel channel = discoveringChannel();
         channel.discovered(List.of(new Contact(OTHER, List.of(InMemoryNetwork.address("b")), SECRET)));
         await(channel).await();
         assertThat(output).containsOnlyOnce(WARNING + "[b]");
     }
 
     @Test
-    void aListedMemberThatIsDownIsAwaitedOnlyUntilItsDialFails(CapturedOutput output) {
-        PeerChannel channel = listed("a");
+    void unreachableListedMemberIsAwaitedUntilDialFails(CapturedOutput output) {
+        PeerChannel channel = listedChannel("a");
         await(channel);
         time.advance(Duration.ofSeconds(1));
         await(channel);
@@ -91,9 +91,9 @@ class SubscriptionWaitTests {
     }
 
     @Test
-    void anInstanceThatNamesNoReceiversIsAwaitedUntilItsSubscriptionsArrive(CapturedOutput output) {
-        PeerChannel channel = listed("a");
-        listed("b");
+    void instanceWithoutAnnouncedReceiversIsAwaited(CapturedOutput output) {
+        PeerChannel channel = listedChannel("a");
+        listedChannel("b");
         time.advance(Duration.ofSeconds(1));
         await(channel);
         received.add(OTHER);
@@ -102,9 +102,9 @@ class SubscriptionWaitTests {
     }
 
     @Test
-    void anInstanceWithoutASpanningBrokerIsNotAwaited(CapturedOutput output) {
-        PeerChannel channel = listed("a");
-        listed("b", "messages");
+    void instanceWithoutSpanningBrokerIsNotAwaited(CapturedOutput output) {
+        PeerChannel channel = listedChannel("a");
+        listedChannel("b", "messages");
         time.advance(Duration.ofSeconds(1));
         await(channel);
         assertThat(output).doesNotContain(WARNING);

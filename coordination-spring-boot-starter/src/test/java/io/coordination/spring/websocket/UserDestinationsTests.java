@@ -1,6 +1,6 @@
 package io.coordination.spring.websocket;
 
-import static io.coordination.jdbc.CopiesOnAStore.eventually;
+import static io.coordination.jdbc.StoreBackedInstances.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.spring.websocket.Chats.Browser;
@@ -20,7 +20,7 @@ class UserDestinationsTests {
      */
     @ParameterizedTest
     @CsvSource({"/user,/,/queue/notes,false", "/private/,.,/notes.new,true"})
-    void aBrokerWithoutPrefixesReachesTheUsersOfAnotherInstance(
+    void brokerWithoutPrefixesReachesRemoteUsers(
             String prefix, String separator, String queue, boolean isOrdered) throws Exception {
         String[] properties = {
             "chat.prefixes=",
@@ -31,7 +31,7 @@ class UserDestinationsTests {
         var a = chats.start("a", Links.DIRECT, Object.class, properties);
         var b = chats.start("b", Links.DIRECT, Object.class, properties);
         String users = StringUtils.trimTrailingCharacter(prefix, '/');
-        Browser curious =
+        Browser eavesdropper =
                 chats.connect(a, "eve").subscribe(users + "/user0" + queue).subscribe("/end");
 
         for (int i = 0; i < 5; i++) {
@@ -39,10 +39,10 @@ class UserDestinationsTests {
             Browser browser = chats.connect(a, user).subscribe(users + queue);
             browser.awaitProbe(b, users + "/" + user + queue);
             Chats.template(b).convertAndSendToUser(user, queue, "for " + user);
-            eventually(() -> assertThat(browser.heard).containsExactly("for " + user));
+            eventually(() -> assertThat(browser.received).containsExactly("for " + user));
         }
 
-        curious.awaitProbe(b, "/end");
-        assertThat(curious.heard).isEmpty();
+        eavesdropper.awaitProbe(b, "/end");
+        assertThat(eavesdropper.received).isEmpty();
     }
 }

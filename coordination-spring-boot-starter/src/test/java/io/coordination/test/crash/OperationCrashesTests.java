@@ -171,7 +171,7 @@ class OperationCrashesTests {
     }
 
     @Test
-    void aSagaIsUndoneFromTheJournalOnlyWhenTheTestRecoversIt() {
+    void sagaIsUndoneOnlyWhenTheTestRecoversIt() {
         crashes.crashAfter("charge", () -> shop.buy(order));
         assertThat(events).containsExactly("reserve", "charge");
 
@@ -185,7 +185,7 @@ class OperationCrashesTests {
 
     @ParameterizedTest
     @CsvSource({"buy, cancel", "reserve, release cancel", "charge, reserve refund release cancel"})
-    void aStepWhoseBodyHasNotBegunIsUndoneToo(String step, String expected) {
+    void stepThatCrashedBeforeItsBodyIsAlsoUndone(String step, String expected) {
         crashes.crashBefore(step, () -> shop.buy(order));
         crashes.recover();
 
@@ -193,7 +193,7 @@ class OperationCrashesTests {
     }
 
     @Test
-    void theTransactionOfTheOutermostOperationIsLostAndItsIdIsFreeAfterTheRecovery() {
+    void crashedOperationCanRunAgainAfterRecovery() {
         crashes.crashAfter("buy", () -> shop.buy(order));
         crashes.recover();
         assertThat(tickets()).isZero();
@@ -206,7 +206,7 @@ class OperationCrashesTests {
 
     @ParameterizedTest
     @CsvSource({"reserve, reserve release", "charge, reserve charge refund release"})
-    void aBodyThatCatchesTheCrashCommitsNothingAndBeginsNoStep(String step, String expected) {
+    void bodyThatCatchesTheCrashCannotContinue(String step, String expected) {
         crashes.crashAfter(step, () -> shop.insist(order));
         crashes.recover();
 
@@ -215,7 +215,7 @@ class OperationCrashesTests {
     }
 
     @Test
-    void aCallerThatCatchesTheCrashCannotCommit() {
+    void callerThatCatchesTheCrashCannotCommit() {
         crashes.crashBefore(
                 "charge",
                 () -> transactions.executeWithoutResult(status -> {
@@ -227,7 +227,7 @@ class OperationCrashesTests {
     }
 
     @Test
-    void anAsynchronousOperationCrashesWhenItsStageHasCompleted() {
+    void asyncOperationCrashesAfterItsStageCompletes() {
         crashes.crashAfter("chargeLater", () -> steps.chargeLater(order).get());
         crashes.recover();
 
@@ -235,7 +235,7 @@ class OperationCrashesTests {
     }
 
     @Test
-    void anIdChoosesOneOfSeveralCalls() {
+    void idSelectsOneOfSeveralCalls() {
         crashes.crashAfter("charge:" + order.id(), () -> {
             steps.charge(new Order("before " + order.id()));
             steps.charge(order);
@@ -246,7 +246,7 @@ class OperationCrashesTests {
     }
 
     @Test
-    void theNextHolderOfTheLockUndoesTheCrashedOperationFirst() {
+    void nextLockHolderUndoesTheCrashedOperationFirst() {
         crashes.crashAfter("reserve", () -> shop.buy(order));
 
         shop.buy(new Order("after " + order.id()));
@@ -256,7 +256,7 @@ class OperationCrashesTests {
     }
 
     @Test
-    void aFailingRollbackFailsTheRecoveryUntilItIsMended() {
+    void recoveryFailsUntilTheRollbackSucceeds() {
         crashes.crashAfter("charge", () -> steps.charge(order));
         isBankClosed.set(true);
         assertThatThrownBy(crashes::recover)
@@ -271,14 +271,14 @@ class OperationCrashesTests {
 
     @ParameterizedTest
     @ValueSource(strings = {"buy", "charge"})
-    void aCrashThatIsNotRecoveredLeavesNothingForTheNextTest(String step) {
+    void unrecoveredCrashDoesNotAffectTheNextTest(String step) {
         crashes.crashAfter(step, () -> shop.buy(new Order("the same in both tests")));
 
         assertThat(events).containsExactly("reserve", "charge");
     }
 
     @Test
-    void aStepThatIsNotReachedFailsTheTestAndCrashesNoLaterCall() {
+    void unreachedStepFailsTheTestAndDisarmsTheCrash() {
         assertThatThrownBy(() -> crashes.crashAfter("charge", () -> steps.reserve(order)))
                 .isInstanceOf(AssertionError.class)
                 .hasMessageContaining("after the body of \"charge\"");
@@ -288,7 +288,7 @@ class OperationCrashesTests {
 
     @Test
     @Transactional
-    void aTransactionalTestIsRefused() {
+    void transactionalTestIsRejected() {
         assertThatIllegalStateException()
                 .isThrownBy(() -> crashes.crashAfter("charge", () -> steps.charge(order)))
                 .withMessageContaining("Remove @Transactional");

@@ -12,26 +12,26 @@ public final class HeldLock {
     final Resource resource;
     final Ticket ticket;
     private final FencingToken token;
-    private final Arbiter arbiter;
+    private final CompetingLeaseStore leaseStore;
 
     // Guarded by the monitor of the lease store
-    boolean isKept;
+    boolean failsFast;
 
     /** Runs before the lock is passed to the waiting application; null if the application must keep waiting. */
     @Nullable
-    Executable lastDeed;
+    Executable beforeRelease;
 
     /**
      * Creates a held lock.
      *
-     * @param isKept whether the application's requests fail immediately instead of waiting
+     * @param failsFast whether the application's requests fail immediately instead of waiting
      */
-    HeldLock(Resource resource, Ticket ticket, FencingToken token, boolean isKept, Arbiter arbiter) {
+    HeldLock(Resource resource, Ticket ticket, FencingToken token, boolean failsFast, CompetingLeaseStore leaseStore) {
         this.resource = resource;
         this.ticket = ticket;
         this.token = token;
-        this.isKept = isKept;
-        this.arbiter = arbiter;
+        this.failsFast = failsFast;
+        this.leaseStore = leaseStore;
     }
 
     /** {@return the fencing token of the other instance, which is higher than any earlier token of the application} */
@@ -48,9 +48,9 @@ public final class HeldLock {
      * Like {@link #untilAsked()}, but the other instance first runs an action. Use it to make data stale that the
      * application read before it acquired the lock.
      *
-     * @param last runs once on a separate thread; an exception from it fails the test
+     * @param action runs once on a separate thread; an exception from it fails the test
      */
-    public void untilAsked(Executable last) {
-        arbiter.lend(this, last);
+    public void untilAsked(Executable action) {
+        leaseStore.releaseWhenRequested(this, action);
     }
 }

@@ -11,14 +11,14 @@ import org.jspecify.annotations.Nullable;
 final class Monitor {
 
     /** A longer wait means that something is wrong. */
-    static final Duration PATIENCE = Duration.ofSeconds(5);
+    static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(5);
 
-    private final Duration patience;
+    private final Duration timeout;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
 
-    Monitor(Duration patience) {
-        this.patience = patience;
+    Monitor(Duration timeout) {
+        this.timeout = timeout;
     }
 
     <T extends @Nullable Object> T within(Supplier<T> step) {
@@ -39,17 +39,17 @@ final class Monitor {
     }
 
     /** Waits for a condition, and returns whether it was met before the timeout. */
-    boolean await(BooleanSupplier isSo) {
+    boolean await(BooleanSupplier condition) {
         return within(() -> {
-            long left = patience.toNanos();
+            long remaining = timeout.toNanos();
             try {
-                while (!isSo.getAsBoolean() && left > 0) {
-                    left = changed.awaitNanos(left);
+                while (!condition.getAsBoolean() && remaining > 0) {
+                    remaining = changed.awaitNanos(remaining);
                 }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
-            return isSo.getAsBoolean();
+            return condition.getAsBoolean();
         });
     }
 }

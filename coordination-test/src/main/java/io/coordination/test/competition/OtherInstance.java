@@ -30,18 +30,18 @@ import org.junit.jupiter.api.function.Executable;
  */
 public final class OtherInstance {
 
-    private final Arbiter arbiter;
+    private final CompetingLeaseStore leaseStore;
     private final TakenLocks taken;
     private final Supplier<@Nullable InstanceCoordinator> coordinator;
-    private final Set<String> led = ConcurrentHashMap.newKeySet();
+    private final Set<String> ledGroups = ConcurrentHashMap.newKeySet();
 
     /**
      * Creates the other instance.
      *
      * @param coordinator supplies the application's coordinator, or null if it is not known
      */
-    OtherInstance(Arbiter arbiter, TakenLocks taken, Supplier<@Nullable InstanceCoordinator> coordinator) {
-        this.arbiter = arbiter;
+    OtherInstance(CompetingLeaseStore leaseStore, TakenLocks taken, Supplier<@Nullable InstanceCoordinator> coordinator) {
+        this.leaseStore = leaseStore;
         this.taken = taken;
         this.coordinator = coordinator;
     }
@@ -65,7 +65,7 @@ public final class OtherInstance {
      * @throws IllegalStateException if the application holds the lock, and does not release it
      */
     public HeldLock holds(String name, Object key) {
-        return arbiter.hold(Resource.of(name, key.toString()));
+        return leaseStore.hold(Resource.of(name, key.toString()));
     }
 
     /**
@@ -75,7 +75,7 @@ public final class OtherInstance {
      * @throws IllegalStateException if the application holds a permit, and does not release it
      */
     public void holdsPermits(String name, Object key, int count) {
-        arbiter.holdPermits(Resource.of(name, key.toString()), count);
+        leaseStore.holdPermits(Resource.of(name, key.toString()), count);
     }
 
     /**
@@ -94,7 +94,7 @@ public final class OtherInstance {
      * @param key the lock key
      */
     public void releases(String name, Object key) {
-        arbiter.releaseAll(Resource.of(name, key.toString()));
+        leaseStore.releaseAll(Resource.of(name, key.toString()));
     }
 
     /**
@@ -114,7 +114,7 @@ public final class OtherInstance {
      * @throws IllegalStateException if the application does not hold the lock
      */
     public HeldLock takesAway(String name, Object key) {
-        return arbiter.takeAway(Resource.of(name, key.toString()));
+        return leaseStore.takeAway(Resource.of(name, key.toString()));
     }
 
     // ---- elections
@@ -126,12 +126,12 @@ public final class OtherInstance {
      * @throws IllegalArgumentException if the application belongs to no such group
      */
     public void leads(String group) {
-        InstanceCoordinator known = coordinator.get();
-        if (known != null) {
-            Object unused = known.status(group);
+        InstanceCoordinator current = coordinator.get();
+        if (current != null) {
+            Object unused = current.status(group);
         }
-        Object unused = arbiter.seize(leadership(group));
-        led.add(group);
+        Object unused = leaseStore.seize(leadership(group));
+        ledGroups.add(group);
     }
 
     /**
@@ -141,16 +141,16 @@ public final class OtherInstance {
      * @param group one of the application's groups
      */
     public void stepsDown(String group) {
-        releases(Arbiter.LEADER, leadership(group).key());
-        led.remove(group);
-        InstanceCoordinator known = coordinator.get();
-        if (known != null && known.status(group).settings().mayLead()) {
-            awaitLeadership(known, group);
+        releases(CompetingLeaseStore.LEADER, leadership(group).key());
+        ledGroups.remove(group);
+        InstanceCoordinator current = coordinator.get();
+        if (current != null && current.status(group).settings().mayLead()) {
+            awaitLeadership(current, group);
         }
     }
 
     private static Resource leadership(String group) {
-        return Resource.of(Arbiter.LEADER, GroupSettings.requireName(group));
+        return Resource.of(CompetingLeaseStore.LEADER, GroupSettings.requireName(group));
     }
 
     private static void awaitLeadership(InstanceCoordinator coordinator, String group) {
@@ -163,15 +163,15 @@ public final class OtherInstance {
                 }
             }
         };
-        InstanceCoordinator.Subscription watching = coordinator.watch(listener);
+        InstanceCoordinator.Subscription subscription = coordinator.watch(listener);
         try {
-            if (!elected.await(Monitor.PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!elected.await(Monitor.DEFAULT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
                 throw new IllegalStateException("The other instance no longer leads \"" + group + "\", but the application has not taken over: " + coordinator.status(group));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
-            watching.close();
+            subscription.close();
         }
     }
 
@@ -182,12 +182,12 @@ public final class OtherInstance {
      * until they expire or are taken away.
      */
     public void disconnects() {
-        arbiter.fallSilent();
+        leaseStore.disconnect();
     }
 
     /** Reconnects the application after {@link #disconnects()}. */
     public void reconnects() {
-        arbiter.speakAgain();
+        leaseStore.reconnect();
     }
 
     // ---- assertions
@@ -233,18 +233,18 @@ public final class OtherInstance {
      */
     public void assertLocked(String name, Object key) {
         Resource expected = Resource.of(name, key.toString());
-        Set<Resource> held = arbiter.heldByApplication();
+        Set<Resource> held = leaseStore.heldByApplication();
         if (held.stream().noneMatch(Permits.of(expected))) {
             throw new AssertionError("Expected the application to have the lock " + expected + " now, but it has "
-                    + TakenLocks.inWords(held) + ".");
+                    + TakenLocks.describe(held) + ".");
         }
     }
 
     /** Resets the other instance at the end of a test. */
-    void leaves() {
+    void reset() {
         reconnects();
-        Set.copyOf(led).forEach(this::stepsDown);
-        arbiter.end();
-        taken.forget();
+        Set.copyOf(ledGroups).forEach(this::stepsDown);
+        leaseStore.end();
+        taken.reset();
     }
 }

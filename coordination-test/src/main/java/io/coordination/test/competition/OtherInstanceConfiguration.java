@@ -22,18 +22,18 @@ class OtherInstanceConfiguration {
     /** Replaces the configured lease store. */
     @Bean
     @Primary
-    Arbiter otherInstanceArbiter() {
-        return new Arbiter(Monitor.PATIENCE);
+    CompetingLeaseStore otherInstanceArbiter() {
+        return new CompetingLeaseStore(Monitor.DEFAULT_TIMEOUT);
     }
 
     @Bean
     TakenLocks otherInstanceTakenLocks() {
-        return new TakenLocks(Monitor.PATIENCE);
+        return new TakenLocks(Monitor.DEFAULT_TIMEOUT);
     }
 
     @Bean
     OtherInstance otherInstance(
-            Arbiter arbiter,
+            CompetingLeaseStore arbiter,
             TakenLocks taken,
             ObjectProvider<InstanceCoordinator> coordinators,
             ConfigurableApplicationContext application) {
@@ -42,12 +42,12 @@ class OtherInstanceConfiguration {
     }
 
     @Bean
-    static BeanPostProcessor otherInstanceImpatience(ObjectProvider<Arbiter> arbiter) {
+    static BeanPostProcessor otherInstanceImpatience(ObjectProvider<CompetingLeaseStore> arbiter) {
         return new BeanPostProcessor() {
             @Override
             public Object postProcessAfterInitialization(Object bean, String name) {
                 return bean instanceof DistributedLockManager locks
-                        ? Impatience.with(locks, arbiter.getObject())
+                        ? FailFastInvocationHandler.decorate(locks, arbiter.getObject())
                         : bean;
             }
         };

@@ -29,7 +29,7 @@ final class OtherInstanceExtension implements BeforeEachCallback, AfterEachCallb
 
     @Override
     public void afterEach(ExtensionContext context) {
-        participant(OtherInstance.class, context).leaves();
+        participant(OtherInstance.class, context).reset();
     }
 
     /**
@@ -64,16 +64,16 @@ final class OtherInstanceExtension implements BeforeEachCallback, AfterEachCallb
             if (usesSpring(context)) {
                 store.put(OtherInstance.class, OtherInstanceConfiguration.otherInstance(context));
             } else {
-                Arbiter arbiter = new Arbiter(Monitor.PATIENCE);
-                TakenLocks taken = new TakenLocks(Monitor.PATIENCE);
+                CompetingLeaseStore leaseStore = new CompetingLeaseStore(Monitor.DEFAULT_TIMEOUT);
+                TakenLocks taken = new TakenLocks(Monitor.DEFAULT_TIMEOUT);
                 DistributedLockManager locks = new LockManagerBuilder()
                         .nodeId("application")
-                        .store(arbiter)
+                        .store(leaseStore)
                         .observer(taken)
                         .build();
-                store.put(OtherInstance.class, new OtherInstance(arbiter, taken, () -> null));
+                store.put(OtherInstance.class, new OtherInstance(leaseStore, taken, () -> null));
                 // Closed together with the extension store.
-                store.put(DistributedLockManager.class, Impatience.with(locks, arbiter));
+                store.put(DistributedLockManager.class, FailFastInvocationHandler.decorate(locks, leaseStore));
             }
         }
         return Objects.requireNonNull(store.get(type, type));

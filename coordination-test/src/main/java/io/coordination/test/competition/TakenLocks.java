@@ -19,38 +19,38 @@ final class TakenLocks implements LockObserver {
     private final Monitor monitor;
 
     /** The acquisitions since the previous test ended. */
-    private final List<Taken> all = new ArrayList<>();
+    private final List<Acquisition> acquisitions = new ArrayList<>();
 
-    private static final class Taken {
+    private static final class Acquisition {
 
         final Resource resource;
         final FencingToken token;
-        boolean isOver;
+        boolean hasEnded;
         LeaseLoss.@Nullable Reason loss;
 
-        Taken(Resource resource, FencingToken token) {
+        Acquisition(Resource resource, FencingToken token) {
             this.resource = resource;
             this.token = token;
         }
     }
 
-    TakenLocks(Duration patience) {
-        monitor = new Monitor(patience);
+    TakenLocks(Duration timeout) {
+        monitor = new Monitor(timeout);
     }
 
     @Override
     public void acquired(Resource resource, FencingToken token, Duration waited, boolean contended) {
-        monitor.change(() -> all.add(new Taken(resource, token)));
+        monitor.change(() -> acquisitions.add(new Acquisition(resource, token)));
     }
 
     @Override
     public void ended(EndedLease ended) {
         monitor.change(() -> {
             // Search backwards, because most leases are short and so are among the latest.
-            for (int i = all.size() - 1; i >= 0; i--) {
-                Taken taken = all.get(i);
+            for (int i = acquisitions.size() - 1; i >= 0; i--) {
+                Acquisition taken = acquisitions.get(i);
                 if (taken.resource.equals(ended.resource()) && taken.token.equals(ended.token())) {
-                    taken.isOver = true;
+                    taken.hasEnded = true;
                     taken.loss = ended.loss();
                     return;
                 }
@@ -58,42 +58,42 @@ final class TakenLocks implements LockObserver {
         });
     }
 
-    void forget() {
-        monitor.change(all::clear);
+    void reset() {
+        monitor.change(acquisitions::clear);
     }
 
     /** Runs a call, and fails unless it acquires a lock, keeps it, and releases it. */
     void verify(Resource resource, Executable call) {
-        int before = monitor.within(all::size);
+        int startIndex = monitor.within(acquisitions::size);
         Throwable failure = null;
         try {
             call.execute();
         } catch (Throwable thrown) {
             failure = thrown;
         }
-        String objection = objection(resource, before);
-        if (objection != null) {
-            throw new AssertionError(objection, failure);
+        String failureMessage = failureMessage(resource, startIndex);
+        if (failureMessage != null) {
+            throw new AssertionError(failureMessage, failure);
         }
         if (failure != null) {
-            throw TakenLocks.<RuntimeException>asItIs(failure);
+            throw TakenLocks.<RuntimeException>sneakyThrow(failure);
         }
     }
 
     /** Rethrows a failure unwrapped, so that tests can expect checked exceptions. */
     @SuppressWarnings("unchecked")
-    private static <X extends Throwable> X asItIs(Throwable failure) throws X {
+    private static <X extends Throwable> X sneakyThrow(Throwable failure) throws X {
         throw (X) failure;
     }
 
-    private @Nullable String objection(Resource expected, int before) {
-        boolean isOver = monitor.await(() -> since(before, expected).stream().allMatch(taken -> taken.isOver));
+    private @Nullable String failureMessage(Resource expected, int startIndex) {
+        boolean hasEnded = monitor.await(() -> since(startIndex, expected).stream().allMatch(taken -> taken.hasEnded));
         return monitor.<@Nullable String>within(() -> {
-            List<Taken> taken = since(before, expected);
+            List<Acquisition> taken = since(startIndex, expected);
             if (taken.isEmpty()) {
-                return "Expected the call to take the lock " + expected + ", but it took " + instead(expected, before);
+                return "Expected the call to take the lock " + expected + ", but it took " + describeActual(expected, startIndex);
             }
-            if (!isOver) {
+            if (!hasEnded) {
                 return "Expected the call to release the lock " + expected + ", but the application still holds it. A lock is released when its method returns," + " when the returned stage completes, or when an enclosing transaction ends: wait for" + " that within the call.";
             }
             return taken.stream()
@@ -105,26 +105,26 @@ final class TakenLocks implements LockObserver {
         });
     }
 
-    private String instead(Resource expected, int before) {
-        if (all.subList(0, before).stream()
-                .anyMatch(taken -> Permits.of(expected).test(taken.resource) && !taken.isOver)) {
+    private String describeActual(Resource expected, int startIndex) {
+        if (acquisitions.subList(0, startIndex).stream()
+                .anyMatch(taken -> Permits.of(expected).test(taken.resource) && !taken.hasEnded)) {
             return "none: the application already held it before the call.";
         }
-        List<Resource> others = all.subList(before, all.size()).stream()
+        List<Resource> others = acquisitions.subList(startIndex, acquisitions.size()).stream()
                 .map(taken -> taken.resource)
                 .toList();
         return others.isEmpty()
                 ? "none. An annotated method takes its lock only when it is called on a bean of the" + " application, from outside that bean."
-                : inWords(others) + ".";
+                : describe(others) + ".";
     }
 
-    private List<Taken> since(int before, Resource resource) {
-        return all.subList(before, all.size()).stream()
+    private List<Acquisition> since(int startIndex, Resource resource) {
+        return acquisitions.subList(startIndex, acquisitions.size()).stream()
                 .filter(taken -> Permits.of(resource).test(taken.resource))
                 .toList();
     }
 
-    static String inWords(Collection<Resource> resources) {
+    static String describe(Collection<Resource> resources) {
         return resources.isEmpty()
                 ? "none"
                 : resources.stream().distinct().map(Resource::toString).collect(Collectors.joining(", "));

@@ -38,19 +38,19 @@ final class Crash {
     }
 
     /** Returns whether the crash occurs now that this intent has been committed. */
-    boolean strikesAt(Intent intent) {
+    boolean triggersAt(Intent intent) {
         if (intent.name().equals(step) || intent.operationId().equals(step)) {
             candidates.add(intent.id());
         }
-        return point == Point.BEFORE_BODY && strikes(intent.id());
+        return point == Point.BEFORE_BODY && triggers(intent.id());
     }
 
     /** Returns whether the crash occurs now that the body of a step has returned. */
-    boolean strikesAfter(String stepId) {
-        return point == Point.AFTER_BODY && strikes(stepId);
+    boolean triggersAfter(String stepId) {
+        return point == Point.AFTER_BODY && triggers(stepId);
     }
 
-    private boolean strikes(String stepId) {
+    private boolean triggers(String stepId) {
         return candidates.contains(stepId) && attempt.compareAndSet(null, Intent.attemptOf(stepId));
     }
 

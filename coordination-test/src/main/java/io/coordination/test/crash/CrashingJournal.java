@@ -61,7 +61,7 @@ final class CrashingJournal implements Journal {
         return crashes.get(Intent.attemptOf(stepId));
     }
 
-    private void strike(Crash crash, String stepId) {
+    private void trigger(Crash crash, String stepId) {
         crashes.put(Intent.attemptOf(stepId), crash);
         Transaction open = journal.transaction();
         if (open != null) {
@@ -83,8 +83,8 @@ final class CrashingJournal implements Journal {
         }
         String holder = journal.begin(intent, owner);
         Crash crash = planned;
-        if (crash != null && holder.equals(intent.id()) && crash.strikesAt(intent)) {
-            strike(crash, intent.id());
+        if (crash != null && holder.equals(intent.id()) && crash.triggersAt(intent)) {
+            trigger(crash, intent.id());
             // A nested step reads the root next, and detects the takeover there
             if (intent.isRoot()) {
                 throw failure(crash);
@@ -96,8 +96,8 @@ final class CrashingJournal implements Journal {
     /** Returns whether the success of a step must not be written. */
     private boolean isCrashedAt(End success) {
         Crash crash = planned;
-        if (crash != null && crash.strikesAfter(success.stepId())) {
-            strike(crash, success.stepId());
+        if (crash != null && crash.triggersAfter(success.stepId())) {
+            trigger(crash, success.stepId());
         }
         return crashOf(success.stepId()) != null;
     }
@@ -174,12 +174,12 @@ final class CrashingJournal implements Journal {
             }
             CompletableFuture<String> recovery = crash.recovery;
             AtomicOperationExecutor operations = executor.get();
-            CompletableFuture<?> over = operations
+            CompletableFuture<?> ended = operations
                     .current()
                     .flatMap(running -> operations.find(running.id()))
                     .<CompletableFuture<?>>map(running -> running.settled())
                     .orElse(CompletableFuture.completedFuture(true));
-            Object unused = over.thenRun(() -> recovery.complete(problem));
+            Object unused = ended.thenRun(() -> recovery.complete(problem));
         }
     }
 
@@ -228,8 +228,8 @@ final class CrashingJournal implements Journal {
         }
 
         @Override
-        public boolean isOver() {
-            return transaction.isOver();
+        public boolean isCompleting() {
+            return transaction.isCompleting();
         }
 
         @Override

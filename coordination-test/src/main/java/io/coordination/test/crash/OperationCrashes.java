@@ -29,11 +29,11 @@ import org.junit.jupiter.api.function.Executable;
  */
 public final class OperationCrashes {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration RECOVERY_TIMEOUT = Duration.ofSeconds(30);
 
     private final Supplier<CrashingJournal> journal;
     private final DurableOperations operations;
-    private final List<Crash> open = new CopyOnWriteArrayList<>();
+    private final List<Crash> unrecovered = new CopyOnWriteArrayList<>();
 
     OperationCrashes(Supplier<CrashingJournal> journal, DurableOperations operations) {
         this.journal = journal;
@@ -83,7 +83,7 @@ public final class OperationCrashes {
                             + ". That step must be durable, and the call must await it.",
                     failure);
         }
-        open.add(crash);
+        unrecovered.add(crash);
     }
 
     /**
@@ -93,7 +93,7 @@ public final class OperationCrashes {
      * @throws AssertionError if a rollback fails or takes more than 30 s; calling this method again retries immediately
      */
     public void recover() {
-        for (Crash crash : List.copyOf(open)) {
+        for (Crash crash : List.copyOf(unrecovered)) {
             if (!crash.recovery.getNow("").isEmpty()) {
                 crash.recovery = new CompletableFuture<>();
                 boolean unused = operations.retry(Objects.requireNonNull(crash.attempt()));
@@ -105,15 +105,15 @@ public final class OperationCrashes {
             if (!problem.isEmpty()) {
                 throw new AssertionError("The operation that crashed " + crash + " was not undone. " + problem);
             }
-            open.remove(crash);
+            unrecovered.remove(crash);
         }
     }
 
     private static String await(Crash crash) {
         try {
-            return crash.recovery.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
-        } catch (ExecutionException | TimeoutException late) {
-            return "Its recovery has not ended within " + PATIENCE.toSeconds()
+            return crash.recovery.get(RECOVERY_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+        } catch (ExecutionException | TimeoutException timedOut) {
+            return "Its recovery has not ended within " + RECOVERY_TIMEOUT.toSeconds()
                     + " s. Its body must have returned, and its locks must be free.";
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
@@ -122,7 +122,7 @@ public final class OperationCrashes {
     }
 
     void reset() {
-        open.forEach(crash -> journal.get().discard(Objects.requireNonNull(crash.attempt())));
-        open.clear();
+        unrecovered.forEach(crash -> journal.get().discard(Objects.requireNonNull(crash.attempt())));
+        unrecovered.clear();
     }
 }

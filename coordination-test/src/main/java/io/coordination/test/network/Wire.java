@@ -19,7 +19,7 @@ import java.util.function.IntSupplier;
  */
 public final class Wire implements AutoCloseable {
 
-    private static final int BUFFER = 4_096;
+    private static final int BUFFER_SIZE = 4_096;
 
     private final ServerSocket server;
     private final IntSupplier target;
@@ -27,8 +27,8 @@ public final class Wire implements AutoCloseable {
     private final Condition changed = lock.newCondition();
     private final Set<Socket> sockets = new HashSet<>();
     private boolean cut;
-    private boolean silentThere;
-    private boolean silentBack;
+    private boolean silentOutbound;
+    private boolean silentInbound;
     private volatile Duration delay = Duration.ZERO;
 
     /**
@@ -73,14 +73,14 @@ public final class Wire implements AutoCloseable {
     /**
      * Holds back traffic without notifying either end.
      *
-     * @param there whether to hold back data from the connecting side
-     * @param back whether to hold back data to the connecting side
+     * @param outbound whether to hold back data from the connecting side
+     * @param inbound whether to hold back data to the connecting side
      */
-    public void silence(boolean there, boolean back) {
+    public void silence(boolean outbound, boolean inbound) {
         lock.lock();
         try {
-            silentThere = there;
-            silentBack = back;
+            silentOutbound = outbound;
+            silentInbound = inbound;
             changed.signalAll();
         } finally {
             lock.unlock();
@@ -129,32 +129,32 @@ public final class Wire implements AutoCloseable {
     }
 
     private void connect(Socket dialer) {
-        if (!mayPass(true, dialer)) {
+        if (!awaitForwarding(true, dialer)) {
             return;
         }
         try {
             Socket acceptor = new Socket(InetAddress.getLoopbackAddress(), target.getAsInt());
             if (add(acceptor)) {
-                start("there", () -> pass(dialer, acceptor, true));
-                pass(acceptor, dialer, false);
+                start("there", () -> forward(dialer, acceptor, true));
+                forward(acceptor, dialer, false);
             }
-        } catch (IOException nobodyListens) {
+        } catch (IOException connectionRefused) {
             remove(dialer);
         }
     }
 
-    private void pass(Socket from, Socket to, boolean there) {
-        byte[] buffer = new byte[BUFFER];
+    private void forward(Socket from, Socket to, boolean outbound) {
+        byte[] buffer = new byte[BUFFER_SIZE];
         try {
             int read = from.getInputStream().read(buffer);
-            while (mayPass(there, to) && read >= 0) {
+            while (awaitForwarding(outbound, to) && read >= 0) {
                 LockSupport.parkNanos(delay.toNanos());
                 to.getOutputStream().write(buffer, 0, read);
                 read = from.getInputStream().read(buffer);
             }
-        } catch (IOException oneEndHasGone) {
+        } catch (IOException closed) {
             // The other end notices the closed connection only once traffic flows again
-            mayPass(there, to);
+            awaitForwarding(outbound, to);
         } finally {
             remove(from);
             remove(to);
@@ -162,10 +162,10 @@ public final class Wire implements AutoCloseable {
     }
 
     /** Blocks while this direction is silenced. Returns false if the connection was closed. */
-    private boolean mayPass(boolean there, Socket socket) {
+    private boolean awaitForwarding(boolean outbound, Socket socket) {
         lock.lock();
         try {
-            while ((there ? silentThere : silentBack) && !socket.isClosed()) {
+            while ((outbound ? silentOutbound : silentInbound) && !socket.isClosed()) {
                 changed.awaitUninterruptibly();
             }
             return !socket.isClosed();
@@ -207,8 +207,8 @@ public final class Wire implements AutoCloseable {
         }
     }
 
-    private static void start(String what, Runnable task) {
-        Thread thread = new Thread(task, "wire-" + what);
+    private static void start(String name, Runnable task) {
+        Thread thread = new Thread(task, "wire-" + name);
         thread.setDaemon(true);
         thread.start();
     }

@@ -8,21 +8,21 @@ import java.util.Map;
 /** One {@link Wire} for each pair of processes and each direction of connecting. Thread-safe. */
 public final class Wires implements AutoCloseable {
 
-    private record Way(String from, String to) {}
+    private record Route(String from, String to) {}
 
-    private final Map<Way, Wire> all = new HashMap<>();
+    private final Map<Route, Wire> wires = new HashMap<>();
 
     /**
      * Creates a wire in each direction between every two instances.
      *
      * @param ports the port on which each instance listens, by name
-     * @param free the source of the proxies' ports
+     * @param freePorts the source of the proxies' ports
      */
-    public Wires(Map<String, Integer> ports, Ports free) {
+    public Wires(Map<String, Integer> ports, Ports freePorts) {
         ports.keySet()
                 .forEach(from -> ports.forEach((to, port) -> {
                     if (!from.equals(to)) {
-                        all.put(new Way(from, to), new Wire(free.next(), port));
+                        wires.put(new Route(from, to), new Wire(freePorts.next(), port));
                     }
                 }));
     }
@@ -34,7 +34,7 @@ public final class Wires implements AutoCloseable {
      * @param to the name of the target instance
      */
     public int port(String from, String to) {
-        Wire wire = all.get(new Way(from, to));
+        Wire wire = wires.get(new Route(from, to));
         if (wire == null) {
             throw new IllegalArgumentException("There is no wire from " + from + " to " + to + ".");
         }
@@ -44,11 +44,11 @@ public final class Wires implements AutoCloseable {
     /**
      * Closes the links between two instances, and any new ones until {@link #heal} is called.
      *
-     * @param one the name of one instance
-     * @param other the name of the other instance
+     * @param first the name of one instance
+     * @param second the name of the other instance
      */
-    public void cut(String one, String other) {
-        between(one, other).forEach(Wire::cut);
+    public void cut(String first, String second) {
+        between(first, second).forEach(Wire::cut);
     }
 
     /**
@@ -58,10 +58,10 @@ public final class Wires implements AutoCloseable {
      * @param to the name of the receiving instance
      */
     public void silence(String from, String to) {
-        all.forEach((way, wire) -> {
-            if (way.equals(new Way(from, to))) {
+        wires.forEach((route, wire) -> {
+            if (route.equals(new Route(from, to))) {
                 wire.silence(true, false);
-            } else if (way.equals(new Way(to, from))) {
+            } else if (route.equals(new Route(to, from))) {
                 wire.silence(false, true);
             }
         });
@@ -73,8 +73,8 @@ public final class Wires implements AutoCloseable {
      * @param node the name of the instance
      */
     public void silence(String node) {
-        all.forEach((way, wire) -> {
-            if (way.from().equals(node) || way.to().equals(node)) {
+        wires.forEach((route, wire) -> {
+            if (route.from().equals(node) || route.to().equals(node)) {
                 wire.silence(true, true);
             }
         });
@@ -82,18 +82,18 @@ public final class Wires implements AutoCloseable {
 
     /** Ends all faults. Data that was held back arrives now. */
     public void heal() {
-        all.values().forEach(Wire::heal);
+        wires.values().forEach(Wire::heal);
     }
 
     @Override
     public void close() {
-        all.values().forEach(Wire::close);
+        wires.values().forEach(Wire::close);
     }
 
-    private List<Wire> between(String one, String other) {
+    private List<Wire> between(String first, String second) {
         List<Wire> between = new ArrayList<>();
-        all.forEach((way, wire) -> {
-            if (way.equals(new Way(one, other)) || way.equals(new Way(other, one))) {
+        wires.forEach((route, wire) -> {
+            if (route.equals(new Route(first, second)) || route.equals(new Route(second, first))) {
                 between.add(wire);
             }
         });

@@ -10,8 +10,8 @@ enum Exemption {
     /** A clock rate deviates from true time by more than one percent. */
     CLOCK_RATES(true, false) {
         @Override
-        boolean holds(Happened happened) {
-            return happened.rateBeyondOnePercent;
+        boolean applies(OccurredFaults faults) {
+            return faults.rateBeyondOnePercent;
         }
     },
 
@@ -20,8 +20,8 @@ enum Exemption {
      */
     WALL_CLOCKS(false, true) {
         @Override
-        boolean holds(Happened happened) {
-            return happened.wallClocksTooFarApart && happened.floorsForgotten;
+        boolean applies(OccurredFaults faults) {
+            return faults.wallClocksTooFarApart && faults.floorsForgotten;
         }
     },
 
@@ -31,24 +31,24 @@ enum Exemption {
      */
     BOTH_CLOCKS_LIE(true, false) {
         @Override
-        boolean holds(Happened happened) {
-            return happened.setBackAndStoodStill;
+        boolean applies(OccurredFaults faults) {
+            return faults.setBackAndStoodStill;
         }
     },
 
     /** Two processes of the same voter are running. */
     TWO_LIVE_PROCESSES(true, true) {
         @Override
-        boolean holds(Happened happened) {
-            return happened.twoLiveProcessesOfAVoter && !happened.fresh;
+        boolean applies(OccurredFaults faults) {
+            return faults.twoLiveProcessesOfAVoter && !faults.fresh;
         }
     },
 
     /** An earlier process of a voter has survived a cold start. */
     FRESH_WITH_SURVIVOR(true, true) {
         @Override
-        boolean holds(Happened happened) {
-            return happened.twoLiveProcessesOfAVoter && happened.fresh;
+        boolean applies(OccurredFaults faults) {
+            return faults.twoLiveProcessesOfAVoter && faults.fresh;
         }
     };
 
@@ -60,10 +60,10 @@ enum Exemption {
         this.allowsFallingTokens = allowsFallingTokens;
     }
 
-    abstract boolean holds(Happened happened);
+    abstract boolean applies(OccurredFaults faults);
 
     /** The faults that occurred in one run. */
-    static final class Happened {
+    static final class OccurredFaults {
         boolean rateBeyondOnePercent;
         boolean wallClocksTooFarApart;
         boolean floorsForgotten;
@@ -72,11 +72,11 @@ enum Exemption {
         boolean fresh;
 
         boolean allowsTwoHolders() {
-            return Arrays.stream(values()).anyMatch(one -> one.allowsTwoHolders && one.holds(this));
+            return Arrays.stream(values()).anyMatch(exemption -> exemption.allowsTwoHolders && exemption.applies(this));
         }
 
         boolean allowsFallingTokens() {
-            return Arrays.stream(values()).anyMatch(one -> one.allowsFallingTokens && one.holds(this));
+            return Arrays.stream(values()).anyMatch(exemption -> exemption.allowsFallingTokens && exemption.applies(this));
         }
     }
 }

@@ -18,10 +18,10 @@ final class FencedRegister {
         if (token < highest) {
             return false;
         }
-        Lease before = writer;
-        if (token == highest && before != null && !isSame(before, lease)) {
+        Lease previous = writer;
+        if (token == highest && previous != null && !isSame(previous, lease)) {
             throw new SimulationViolation(
-                    "a fenced register accepted writes from two leases with the same token: " + before + " and " + lease);
+                    "a fenced register accepted writes from two leases with the same token: " + previous + " and " + lease);
         }
         highest = token;
         writer = lease;
@@ -29,7 +29,7 @@ final class FencedRegister {
     }
 
     @SuppressWarnings("ReferenceEquality") // a lease is a handle, not a value
-    private static boolean isSame(Lease one, Lease other) {
-        return one == other;
+    private static boolean isSame(Lease first, Lease second) {
+        return first == second;
     }
 }

@@ -9,7 +9,7 @@ import java.util.SplittableRandom;
 
 /**
  * Runs lock managers on voters under all kinds of faults. The faults then stop, and all waiters must be served. The
- * seed determines the entire run. {@link Observed} checks each event.
+ * seed determines the entire run. {@link HistoryChecker} checks each event.
  */
 public final class PeerSimulation {
 
@@ -28,7 +28,7 @@ public final class PeerSimulation {
     private final SplittableRandom random;
     private final Agenda agenda = new Agenda();
     private final SimulatedNetwork network;
-    private final Observed observed;
+    private final HistoryChecker checker;
     private final SimulatedNodes nodes;
     private final SimulatedFaults faults;
     private boolean healed;
@@ -43,13 +43,13 @@ public final class PeerSimulation {
     public PeerSimulation(long seed, boolean traced) {
         this.random = new SplittableRandom(seed);
         SimulationSetting setting = SimulationSetting.draw(random);
-        this.observed = new Observed(agenda, traced);
-        observed.happened.fresh = setting.fresh();
-        observed.log("%s", setting);
+        this.checker = new HistoryChecker(agenda, traced);
+        checker.occurredFaults.fresh = setting.fresh();
+        checker.log("%s", setting);
         this.network = new SimulatedNetwork(
-                agenda, random.split(), setting.loss(), setting.doubling(), MILLIS * setting.delayMillis());
-        this.nodes = new SimulatedNodes(agenda, random.split(), setting, network, observed, this::think);
-        this.faults = new SimulatedFaults(agenda, random.split(), setting, network, nodes, observed);
+                agenda, random.split(), setting.loss(), setting.duplication(), MILLIS * setting.delayMillis());
+        this.nodes = new SimulatedNodes(agenda, random.split(), setting, network, checker, this::scheduleNextRequest);
+        this.faults = new SimulatedFaults(agenda, random.split(), setting, network, nodes, checker);
     }
 
     /**
@@ -59,34 +59,34 @@ public final class PeerSimulation {
     public void run() {
         nodes.names.forEach(nodes::start);
         faults.begin();
-        until(FAULTY_TIME);
+        runUntil(FAULTY_TIME);
         heal();
-        observed.finish();
+        checker.finish();
     }
 
     /** {@return the number of occurrences of each kind of event} */
     public Map<String, Integer> counts() {
-        observed.counts.put("messages", (int) network.messages());
-        observed.counts.put("simulated seconds", (int) (agenda.now() / (1_000 * MILLIS)));
-        return observed.counts;
+        checker.counts.put("messages", (int) network.messages());
+        checker.counts.put("simulated seconds", (int) (agenda.now() / (1_000 * MILLIS)));
+        return checker.counts;
     }
 
     /** {@return a textual trace of the events; empty unless tracing was enabled} */
     public String trace() {
-        return observed.trace();
+        return checker.trace();
     }
 
     // ---- phases
 
-    private void until(long end) {
+    private void runUntil(long end) {
         while (agenda.next(end)) {
-            observed.check();
+            checker.check();
         }
     }
 
     private void heal() {
         healed = true;
-        observed.log("the faults stop");
+        checker.log("the faults stop");
         faults.end();
         for (SimulatedProcess process : List.copyOf(nodes.running.values())) {
             for (Resource resource : RESOURCES) {
@@ -96,12 +96,12 @@ public final class PeerSimulation {
         }
         long end = agenda.now() + HEALED_TIME;
         while (unserved > 0 && agenda.next(end)) {
-            observed.check();
+            checker.check();
         }
         if (unserved > 0) {
             throw new SimulationViolation(unserved + " waiters were not served within " + HEALED_TIME / GRANT + " lease lengths after the faults had stopped");
         }
-        until(agenda.now() + DRAINED_TIME);
+        runUntil(agenda.now() + DRAINED_TIME);
         nodes.running.values().forEach(PeerSimulation::requireNothingLeft);
     }
 
@@ -113,32 +113,32 @@ public final class PeerSimulation {
 
     @SuppressWarnings("FutureReturnValueIgnored") // a failure in the stage is recorded, and thrown by the next check
     private void serveOnce(SimulatedProcess process, Resource resource) {
-        LockOptions patient = LockOptions.defaults()
+        LockOptions longWait = LockOptions.defaults()
                 .withLease(Duration.ofNanos(GRANT))
                 .withWaitAtMost(Duration.ofNanos(2 * HEALED_TIME));
-        long asked = agenda.now();
-        process.locks.acquireAsync(resource, patient).whenComplete((lease, refused) -> {
+        long requestedAt = agenda.now();
+        process.locks.acquireAsync(resource, longWait).whenComplete((lease, refused) -> {
             if (lease == null) {
-                observed.violated(process + " was refused after the faults had stopped: " + refused);
+                checker.violated(process + " was refused after the faults had stopped: " + refused);
                 return;
             }
             unserved--;
-            observed.granted(process, lease, asked);
-            agenda.in(5 * MILLIS, () -> process.machine.act(() -> observed.close(lease)));
+            checker.granted(process, lease, requestedAt);
+            agenda.schedule(5 * MILLIS, () -> process.machine.act(() -> checker.close(lease)));
         });
     }
 
     // ---- the work of the processes
 
-    private void think(SimulatedProcess process) {
+    private void scheduleNextRequest(SimulatedProcess process) {
         if (healed) {
             return;
         }
-        agenda.in(random.nextInt(3_000) * MILLIS, () -> process.machine.act(() -> want(process)));
+        agenda.schedule(random.nextInt(3_000) * MILLIS, () -> process.machine.act(() -> requestLock(process)));
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // a failure in the stage is recorded, and thrown by the next check
-    private void want(SimulatedProcess process) {
+    private void requestLock(SimulatedProcess process) {
         if (healed) {
             return;
         }
@@ -146,30 +146,30 @@ public final class PeerSimulation {
         LockOptions options = LockOptions.defaults()
                 .withLease(Duration.ofNanos(GRANT + random.nextInt(2) * GRANT))
                 .withWaitAtMost(Duration.ofMillis(random.nextInt(4) == 0 ? 0 : random.nextInt(20_000)));
-        observed.log("%s requests %s", process, resource);
-        long asked = agenda.now();
-        observed.waits(process, resource);
+        checker.log("%s requests %s", process, resource);
+        long requestedAt = agenda.now();
+        checker.waits(process, resource);
         process.locks.acquireAsync(resource, options).whenComplete((lease, refused) -> {
-            observed.waitsNoMore(process);
+            checker.stopsWaiting(process);
             if (lease == null) {
-                observed.count("refused");
-                observed.log("%s is refused %s: %s", process, resource, refused.getMessage());
-                think(process);
+                checker.count("refused");
+                checker.log("%s is refused %s: %s", process, resource, refused.getMessage());
+                scheduleNextRequest(process);
             } else {
-                observed.granted(process, lease, asked);
+                checker.granted(process, lease, requestedAt);
                 long work = random.nextInt(6) == 0 ? random.nextInt(6_000) : random.nextInt(300);
                 // One of the writes may come long after the lease has ended.
                 for (int i = 0; i < 2; i++) {
-                    agenda.in(
+                    agenda.schedule(
                             random.nextLong(2 * work + 1) * MILLIS,
-                            () -> process.machine.act(() -> observed.write(lease)));
+                            () -> process.machine.act(() -> checker.write(lease)));
                 }
-                agenda.in(
+                agenda.schedule(
                         work * MILLIS,
                         () -> process.machine.act(() -> {
-                            observed.log("%s releases %s", process, lease);
+                            checker.log("%s releases %s", process, lease);
                             lease.close();
-                            think(process);
+                            scheduleNextRequest(process);
                         }));
             }
         });

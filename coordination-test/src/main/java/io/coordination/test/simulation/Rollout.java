@@ -15,10 +15,10 @@ import java.util.TreeSet;
  */
 final class Rollout {
 
-    private static final int FEWEST = 3;
+    private static final int MIN_VOTERS = 3;
 
     private final List<String> candidates;
-    private final Map<String, List<String>> given = new HashMap<>();
+    private final Map<String, List<String>> listsByNode = new HashMap<>();
     private List<String> voters;
     private List<String> previous;
 
@@ -37,8 +37,8 @@ final class Rollout {
     }
 
     List<String> listFor(String node, boolean rollsOut) {
-        List<String> list = rollsOut ? voters : given.getOrDefault(node, voters);
-        given.put(node, list);
+        List<String> list = rollsOut ? voters : listsByNode.getOrDefault(node, voters);
+        listsByNode.put(node, list);
         return list;
     }
 
@@ -47,7 +47,7 @@ final class Rollout {
         return list.equals(voters) ? previous : list;
     }
 
-    boolean isOver(Collection<SimulatedProcess> running) {
+    boolean isComplete(Collection<SimulatedProcess> running) {
         return running.stream().allMatch(process -> knows(process.group) && process.member.state() == PeerState.READY);
     }
 
@@ -62,11 +62,11 @@ final class Rollout {
     void next(SplittableRandom random) {
         previous = voters;
         List<String> changed = new ArrayList<>(voters);
-        String one = candidates.get(random.nextInt(candidates.size()));
-        if (!changed.remove(one)) {
-            changed.add(one);
+        String candidate = candidates.get(random.nextInt(candidates.size()));
+        if (!changed.remove(candidate)) {
+            changed.add(candidate);
         }
-        if (changed.size() >= FEWEST) {
+        if (changed.size() >= MIN_VOTERS) {
             voters = List.copyOf(new TreeSet<>(changed));
         }
     }

@@ -10,7 +10,7 @@ import java.util.concurrent.CompletionStage;
  */
 final class SimulatedDisk {
 
-    private static final long WRITING = 3_000_000;
+    private static final long WRITE_NANOS = 3_000_000;
 
     private final Agenda agenda;
     private long stored;
@@ -30,8 +30,8 @@ final class SimulatedDisk {
             @Override
             public CompletionStage<?> raise(long ceiling) {
                 CompletableFuture<Void> done = new CompletableFuture<>();
-                agenda.in(
-                        WRITING,
+                agenda.schedule(
+                        WRITE_NANOS,
                         () -> machine.act(() -> {
                             stored = Math.max(stored, ceiling);
                             done.complete(null);

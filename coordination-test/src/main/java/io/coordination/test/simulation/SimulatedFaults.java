@@ -7,14 +7,14 @@ import org.jspecify.annotations.Nullable;
 final class SimulatedFaults {
 
     private static final long MILLIS = 1_000_000;
-    private static final long LATELY = 3 * SimulatedNodes.GRANT;
+    private static final long RECENT_WINDOW = 3 * SimulatedNodes.GRANT;
 
     private final Agenda agenda;
     private final SplittableRandom random;
     private final SimulationSetting setting;
     private final SimulatedNetwork network;
     private final SimulatedNodes nodes;
-    private final Observed observed;
+    private final HistoryChecker checker;
     private boolean ended;
 
     SimulatedFaults(
@@ -23,17 +23,17 @@ final class SimulatedFaults {
             SimulationSetting setting,
             SimulatedNetwork network,
             SimulatedNodes nodes,
-            Observed observed) {
+            HistoryChecker checker) {
         this.agenda = agenda;
         this.random = random;
         this.setting = setting;
         this.network = network;
         this.nodes = nodes;
-        this.observed = observed;
+        this.checker = checker;
     }
 
     void begin() {
-        agenda.in(random.nextInt(1_000) * MILLIS, this::plan);
+        agenda.schedule(random.nextInt(1_000) * MILLIS, this::plan);
     }
 
     void end() {
@@ -47,12 +47,12 @@ final class SimulatedFaults {
             return;
         }
         for (int i = 0; i < setting.faultsPerGrant(); i++) {
-            agenda.in(random.nextLong(SimulatedNodes.GRANT), this::oneFault);
+            agenda.schedule(random.nextLong(SimulatedNodes.GRANT), this::injectFault);
         }
-        agenda.in(SimulatedNodes.GRANT, this::plan);
+        agenda.schedule(SimulatedNodes.GRANT, this::plan);
     }
 
-    private void oneFault() {
+    private void injectFault() {
         if (ended) {
             return;
         }
@@ -78,12 +78,12 @@ final class SimulatedFaults {
         if (process == null || !process.machine.canAct()) {
             return;
         }
-        observed.count("crashes");
-        observed.log("%s crashes", process);
+        checker.count("crashes");
+        checker.log("%s crashes", process);
         nodes.die(process);
         nodes.running.remove(node);
-        forget(node);
-        agenda.in(random.nextLong(2 * SimulatedNodes.GRANT), () -> {
+        maybeLoseDataDirectory(node);
+        agenda.schedule(random.nextLong(2 * SimulatedNodes.GRANT), () -> {
             if (!nodes.running.containsKey(node)) {
                 nodes.start(node);
             }
@@ -91,11 +91,11 @@ final class SimulatedFaults {
     }
 
     /** Decides whether the data directory survives a crash. */
-    private void forget(String node) {
+    private void maybeLoseDataDirectory(String node) {
         if (setting.dataDirectories() && random.nextInt(4) == 0) {
-            observed.count("data directories lost");
+            checker.count("data directories lost");
             nodes.disk(node).lose();
-            observed.happened.floorsForgotten = true;
+            checker.occurredFaults.floorsForgotten = true;
         }
     }
 
@@ -108,14 +108,14 @@ final class SimulatedFaults {
                 || !injected && process.group.voters().contains(node)) {
             return;
         }
-        observed.count("started twice");
-        observed.happened.twoLiveProcessesOfAVoter |= process.group.voters().contains(node);
-        observed.log("%s keeps running while another process with its node id starts", process);
+        checker.count("started twice");
+        checker.occurredFaults.twoLiveProcessesOfAVoter |= process.group.voters().contains(node);
+        checker.log("%s keeps running while another process with its node id starts", process);
         nodes.older.put(node, process);
         nodes.start(node);
-        agenda.in(SimulatedNodes.GRANT + random.nextLong(4 * SimulatedNodes.GRANT), () -> {
+        agenda.schedule(SimulatedNodes.GRANT + random.nextLong(4 * SimulatedNodes.GRANT), () -> {
             if (nodes.older.remove(node, process)) {
-                observed.log("%s ends", process);
+                checker.log("%s ends", process);
                 nodes.die(process);
             }
         });
@@ -125,61 +125,61 @@ final class SimulatedFaults {
         if (process == null || !process.machine.canAct()) {
             return;
         }
-        if (suspended && process.machine.wasSetBack(LATELY) && !mayClocksLie()) {
+        if (suspended && process.machine.wasSetBack(RECENT_WINDOW) && !allowsBothClockFaults()) {
             return;
         }
         long length = random.nextLong(SimulatedNodes.GRANT + SimulatedNodes.GRANT / 2);
-        observed.count(suspended ? "suspensions" : "pauses");
-        observed.log("%s is %s for %s ms", process, suspended ? "suspended" : "paused", length / MILLIS);
+        checker.count(suspended ? "suspensions" : "pauses");
+        checker.log("%s is %s for %s ms", process, suspended ? "suspended" : "paused", length / MILLIS);
         process.machine.stop();
-        agenda.in(length, () -> {
+        agenda.schedule(length, () -> {
             if (!process.machine.canAct() && nodes.running.get(process.id.nodeId()) == process) {
-                observed.log("%s resumes", process);
+                checker.log("%s resumes", process);
                 process.machine.resume(suspended ? length : 0);
             }
         });
     }
 
     private void cutOneWay(String from, String to) {
-        observed.count("one-way cuts");
-        observed.log("%s cannot reach %s", from, to);
+        checker.count("one-way cuts");
+        checker.log("%s cannot reach %s", from, to);
         network.cut(from, to);
-        agenda.in(random.nextLong(3 * SimulatedNodes.GRANT), () -> network.mend(from, to));
+        agenda.schedule(random.nextLong(3 * SimulatedNodes.GRANT), () -> network.restore(from, to));
     }
 
     private void isolate(String node) {
-        observed.count("isolations");
-        observed.log("%s is isolated", node);
+        checker.count("isolations");
+        checker.log("%s is isolated", node);
         for (String other : nodes.names) {
             network.cut(node, other);
             network.cut(other, node);
         }
-        agenda.in(random.nextLong(3 * SimulatedNodes.GRANT), () -> {
+        agenda.schedule(random.nextLong(3 * SimulatedNodes.GRANT), () -> {
             for (String other : nodes.names) {
-                network.mend(node, other);
-                network.mend(other, node);
+                network.restore(node, other);
+                network.restore(other, node);
             }
         });
     }
 
     private void step(@Nullable SimulatedProcess process) {
-        boolean standsStill = process != null && (!process.machine.canAct() || process.machine.hasStoodStill(LATELY));
-        if (process != null && (!standsStill || mayClocksLie())) {
-            observed.count("clock steps");
+        boolean standsStill = process != null && (!process.machine.canAct() || process.machine.wasClockStopped(RECENT_WINDOW));
+        if (process != null && (!standsStill || allowsBothClockFaults())) {
+            checker.count("clock steps");
             process.machine.setWallOffset(nodes.wallOffset());
         }
     }
 
-    private boolean mayClocksLie() {
+    private boolean allowsBothClockFaults() {
         boolean injected = setting.injects(Exemption.BOTH_CLOCKS_LIE);
-        observed.happened.setBackAndStoodStill |= injected;
+        checker.occurredFaults.setBackAndStoodStill |= injected;
         return injected;
     }
 
     private void slow(String node) {
-        observed.count("slow links");
+        checker.count("slow links");
         String other = nodes.any();
         network.slow(node, other, 20);
-        agenda.in(random.nextLong(2 * SimulatedNodes.GRANT), () -> network.slow(node, other, 1));
+        agenda.schedule(random.nextLong(2 * SimulatedNodes.GRANT), () -> network.slow(node, other, 1));
     }
 }

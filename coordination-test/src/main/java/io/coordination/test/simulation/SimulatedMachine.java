@@ -20,7 +20,7 @@ final class SimulatedMachine implements TimeSource, Scheduler {
     private final Queue<Runnable> deferred = new ArrayDeque<>();
     private long wallOffsetMicros;
     private long suspendedNanos;
-    private long stoodStillAt = Long.MIN_VALUE / 2;
+    private long clockStoppedAt = Long.MIN_VALUE / 2;
     private long setBackAt = Long.MIN_VALUE / 2;
     private boolean stopped;
     private boolean dead;
@@ -67,9 +67,9 @@ final class SimulatedMachine implements TimeSource, Scheduler {
     }
 
     /** Resumes the process. If the machine was suspended, its monotonic clock may have been stopped in the meantime. */
-    void resume(long stoodStillNanos) {
-        suspendedNanos += stoodStillNanos;
-        stoodStillAt = stoodStillNanos > 0 ? agenda.now() : stoodStillAt;
+    void resume(long clockStoppedNanos) {
+        suspendedNanos += clockStoppedNanos;
+        clockStoppedAt = clockStoppedNanos > 0 ? agenda.now() : clockStoppedAt;
         stopped = false;
         for (int i = deferred.size(); i > 0; i--) {
             act(deferred.remove());
@@ -82,8 +82,8 @@ final class SimulatedMachine implements TimeSource, Scheduler {
     }
 
     /** Returns whether the monotonic clock was stopped within the given time. */
-    boolean hasStoodStill(long within) {
-        return agenda.now() - stoodStillAt < within;
+    boolean wasClockStopped(long within) {
+        return agenda.now() - clockStoppedAt < within;
     }
 
     /** Returns whether the wall clock was set back within the given time. */
@@ -106,7 +106,7 @@ final class SimulatedMachine implements TimeSource, Scheduler {
 
     private void plan(long nanos, Runnable task, boolean[] cancelled) {
         long remaining = (long) Math.ceil((nanos - now().nanos()) / rate);
-        agenda.in(
+        agenda.schedule(
                 remaining,
                 () -> act(() -> {
                     if (cancelled[0]) {

@@ -13,16 +13,16 @@ final class SimulatedNetwork {
     private final SplittableRandom random;
     private final Map<String, Link> links = new HashMap<>();
     private final double loss;
-    private final double doubling;
+    private final double duplication;
     private final long typicalDelay;
     private boolean healed;
     private long messages;
 
-    SimulatedNetwork(Agenda agenda, SplittableRandom random, double loss, double doubling, long typicalDelay) {
+    SimulatedNetwork(Agenda agenda, SplittableRandom random, double loss, double duplication, long typicalDelay) {
         this.agenda = agenda;
         this.random = random;
         this.loss = loss;
-        this.doubling = doubling;
+        this.duplication = duplication;
         this.typicalDelay = typicalDelay;
     }
 
@@ -32,9 +32,9 @@ final class SimulatedNetwork {
         if (!healed && (link.cut || random.nextDouble() < loss)) {
             return;
         }
-        agenda.in(delay(link), arrival);
-        if (!healed && random.nextDouble() < doubling) {
-            agenda.in(delay(link), arrival);
+        agenda.schedule(delay(link), arrival);
+        if (!healed && random.nextDouble() < duplication) {
+            agenda.schedule(delay(link), arrival);
         }
     }
 
@@ -43,7 +43,7 @@ final class SimulatedNetwork {
         link(from, to).cut = true;
     }
 
-    void mend(String from, String to) {
+    void restore(String from, String to) {
         link(from, to).cut = false;
     }
 

@@ -24,7 +24,7 @@ final class SimulatedNodes {
      * The maximum difference between wall clocks. The rest of the configured second is left for hybrid clocks that run
      * ahead.
      */
-    private static final int CLOCKS_APART = 900_000;
+    private static final int MAX_WALL_OFFSET_MICROS = 900_000;
 
     final List<String> names = new ArrayList<>();
 
@@ -38,32 +38,32 @@ final class SimulatedNodes {
     private final SplittableRandom random;
     private final SimulationSetting setting;
     private final SimulatedNetwork network;
-    private final Observed observed;
+    private final HistoryChecker checker;
     private final Rollout rollout;
-    private final Consumer<SimulatedProcess> whenStarted;
+    private final Consumer<SimulatedProcess> onStart;
     private final Map<String, Long> incarnations = new HashMap<>();
     private final Map<String, SimulatedDisk> disks = new HashMap<>();
 
     /**
      * Creates the instances.
      *
-     * @param whenStarted starts the workload of a new process
+     * @param onStart starts the workload of a new process
      */
     SimulatedNodes(
             Agenda agenda,
             SplittableRandom random,
             SimulationSetting setting,
             SimulatedNetwork network,
-            Observed observed,
-            Consumer<SimulatedProcess> whenStarted) {
+            HistoryChecker checker,
+            Consumer<SimulatedProcess> onStart) {
         this.agenda = agenda;
         this.random = random;
         this.setting = setting;
         this.network = network;
-        this.observed = observed;
-        this.whenStarted = whenStarted;
-        int mostVoters = setting.rollouts() ? 5 : setting.voters();
-        for (int i = 1; i <= mostVoters; i++) {
+        this.checker = checker;
+        this.onStart = onStart;
+        int maxVoters = setting.rollouts() ? 5 : setting.voters();
+        for (int i = 1; i <= maxVoters; i++) {
             names.add("voter-" + i);
         }
         this.rollout = new Rollout(List.copyOf(names), setting.voters());
@@ -100,9 +100,9 @@ final class SimulatedNodes {
                     }
                 });
         running.put(node, process);
-        observed.started(process);
-        observed.log("%s starts", process);
-        whenStarted.accept(process);
+        checker.started(process);
+        checker.log("%s starts", process);
+        onStart.accept(process);
     }
 
     private PeerGroup group(List<String> voters) {
@@ -113,17 +113,17 @@ final class SimulatedNodes {
         double offBy = 0.01;
         if (setting.injects(Exemption.CLOCK_RATES) && random.nextInt(3) == 0) {
             offBy = 0.2;
-            observed.happened.rateBeyondOnePercent = true;
+            checker.occurredFaults.rateBeyondOnePercent = true;
         }
         return 1 - offBy + 2 * offBy * random.nextDouble();
     }
 
     int wallOffset() {
         if (setting.injects(Exemption.WALL_CLOCKS) && random.nextInt(3) == 0) {
-            observed.happened.wallClocksTooFarApart = true;
-            return random.nextInt(10 * CLOCKS_APART);
+            checker.occurredFaults.wallClocksTooFarApart = true;
+            return random.nextInt(10 * MAX_WALL_OFFSET_MICROS);
         }
-        return random.nextInt(CLOCKS_APART);
+        return random.nextInt(MAX_WALL_OFFSET_MICROS);
     }
 
     SimulatedDisk disk(String node) {
@@ -132,8 +132,8 @@ final class SimulatedNodes {
 
     private void send(Envelope envelope) {
         network.send(envelope.from().nodeId(), envelope.to(), () -> {
-            Envelope arrived = asBytes(envelope);
-            SimulatedProcess to = addressed(arrived);
+            Envelope arrived = roundTrip(envelope);
+            SimulatedProcess to = recipientOf(arrived);
             if (to != null) {
                 to.machine.act(() -> to.member.receive(arrived));
             }
@@ -141,7 +141,7 @@ final class SimulatedNodes {
     }
 
     /** Encodes and decodes the message, as when it is sent between machines. */
-    private static Envelope asBytes(Envelope envelope) {
+    private static Envelope roundTrip(Envelope envelope) {
         try {
             return PeerWire.decode(envelope.from(), envelope.to(), PeerWire.encode(envelope));
         } catch (MalformedMessageException e) {
@@ -150,7 +150,7 @@ final class SimulatedNodes {
     }
 
     /** If two processes of an instance are running, either may have the link. */
-    private @Nullable SimulatedProcess addressed(Envelope envelope) {
+    private @Nullable SimulatedProcess recipientOf(Envelope envelope) {
         SimulatedProcess newest = running.get(envelope.to());
         SimulatedProcess other = older.get(envelope.to());
         if (other == null) {
@@ -163,10 +163,10 @@ final class SimulatedNodes {
     }
 
     void die(SimulatedProcess process) {
-        observed.happened.floorsForgotten |= !setting.dataDirectories();
+        checker.occurredFaults.floorsForgotten |= !setting.dataDirectories();
         process.machine.die();
         process.member.close();
-        observed.died(process);
+        checker.died(process);
     }
 
     // ---- the list of voters
@@ -183,12 +183,12 @@ final class SimulatedNodes {
                 return;
             }
         }
-        if (running.size() == names.size() && older.isEmpty() && rollout.isOver(running.values())) {
+        if (running.size() == names.size() && older.isEmpty() && rollout.isComplete(running.values())) {
             rollout.settle();
             if (random.nextBoolean()) {
                 rollout.next(random);
-                observed.count("rollouts");
-                observed.log("the voters change to %s", rollout.voters());
+                checker.count("rollouts");
+                checker.log("the voters change to %s", rollout.voters());
             }
         }
     }

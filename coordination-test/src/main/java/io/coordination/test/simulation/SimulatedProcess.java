@@ -22,20 +22,20 @@ final class SimulatedProcess {
     /**
      * Creates and starts a process.
      *
-     * @param how customizes the builder of its lease store
+     * @param customizer customizes the builder of its lease store
      */
     SimulatedProcess(
             ProcessId id,
             PeerGroup group,
             SimulatedMachine machine,
             Consumer<? super Envelope> network,
-            Consumer<? super PeerLeaseStoreBuilder> how) {
+            Consumer<? super PeerLeaseStoreBuilder> customizer) {
         this.id = id;
         this.group = group;
         this.machine = machine;
         HybridClock clock = new HybridClock();
         PeerLeaseStoreBuilder builder = new PeerLeaseStoreBuilder(id, group, machine, machine, network).clock(clock);
-        how.accept(builder);
+        customizer.accept(builder);
         this.member = builder.build();
         this.locks = new LockManagerBuilder()
                 .process(id)

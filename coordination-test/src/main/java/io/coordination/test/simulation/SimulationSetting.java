@@ -22,7 +22,7 @@ record SimulationSetting(
         int workers,
         int faultsPerGrant,
         double loss,
-        double doubling,
+        double duplication,
         int delayMillis,
         boolean dataDirectories,
         boolean rollouts,

@@ -5,7 +5,7 @@ public final class SimulationViolation extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    SimulationViolation(String what) {
-        super(what);
+    SimulationViolation(String message) {
+        super(message);
     }
 }

@@ -18,9 +18,9 @@ class AssertLockedTests {
     private static final Duration SHORT = Duration.ofMillis(20);
     private static final Resource SEAT = Resource.of("seat", "12");
 
-    private final Arbiter arbiter = new Arbiter(SHORT);
+    private final CompetingLeaseStore arbiter = new CompetingLeaseStore(SHORT);
     private final TakenLocks taken = new TakenLocks(SHORT);
-    private final DistributedLockManager locks = Impatience.with(
+    private final DistributedLockManager locks = FailFastInvocationHandler.decorate(
             new LockManagerBuilder().store(arbiter).observer(taken).build(), arbiter);
     private final OtherInstance other = new OtherInstance(arbiter, taken, () -> null);
 
@@ -34,7 +34,7 @@ class AssertLockedTests {
     }
 
     @Test
-    void aMethodThatTakesItsLockAndGivesItBackIsLocked() {
+    void passesIfLockIsAcquiredAndReleased() {
         List<String> sold = new ArrayList<>();
 
         other.assertLocked(
@@ -50,14 +50,14 @@ class AssertLockedTests {
     }
 
     @Test
-    void aMethodThatTakesTwoLocksHasBoth() {
+    void passesForEachOfTwoLocks() {
         other.assertLocked(
                 "house",
                 () -> other.assertLocked("seat", 12, () -> locks.run(Resource.named("house"), lease -> sell(SEAT))));
     }
 
     @Test
-    void whatALockedMethodThrowsIsThrown() {
+    void rethrowsExceptionOfLockedMethod() {
         assertThatThrownBy(() -> other.assertLocked(
                         "seat",
                         12,
@@ -69,7 +69,7 @@ class AssertLockedTests {
     }
 
     @Test
-    void theLocksThatWereTakenInsteadAreNamed() {
+    void failureNamesTheLocksAcquiredInstead() {
         assertThatThrownBy(() -> other.assertLocked("seat", 12, () -> {
                     sell(Resource.of("seat", "13"));
                     sell(Resource.named("house"));
@@ -79,7 +79,7 @@ class AssertLockedTests {
     }
 
     @Test
-    void aMethodWithoutALockIsNotLocked() {
+    void failsIfNoLockIsAcquired() {
         assertThatThrownBy(() -> other.assertLocked("seat", 12, () -> {}))
                 .isInstanceOf(AssertionError.class)
                 .hasMessage(
@@ -87,7 +87,7 @@ class AssertLockedTests {
     }
 
     @Test
-    void whyNoLockWasTakenIsTheCause() {
+    void acquisitionFailureIsAttachedAsCause() {
         other.holds("seat", 12);
 
         assertThatThrownBy(() -> other.assertLocked("seat", 12, () -> sell(SEAT)))
@@ -98,7 +98,7 @@ class AssertLockedTests {
     }
 
     @Test
-    void aLockThatWasThereBeforeIsNotTaken() throws Exception {
+    void failsIfLockWasAlreadyHeld() throws Exception {
         locks.run(
                 SEAT,
                 lease -> assertThatThrownBy(() -> other.assertLocked("seat", 12, () -> sell(SEAT)))
@@ -107,7 +107,7 @@ class AssertLockedTests {
     }
 
     @Test
-    void aLockThatIsNotGivenBackIsFound() {
+    void failsIfLockIsNotReleased() {
         assertThatThrownBy(() -> other.assertLocked("seat", 12, () -> {
                     Object leaked = locks.acquire(SEAT);
                 }))
@@ -117,7 +117,7 @@ class AssertLockedTests {
     }
 
     @Test
-    void aLockThatIsLostOnTheWayIsNotKept() {
+    void failsIfLockIsLostDuringCall() {
         assertThatThrownBy(() ->
                         other.assertLocked("seat", 12, () -> locks.run(SEAT, lease -> other.takesAway("seat", 12))))
                 .isInstanceOf(AssertionError.class)
@@ -125,7 +125,7 @@ class AssertLockedTests {
     }
 
     @Test
-    void whatTheApplicationHasNowIsNamed() throws Exception {
+    void failureNamesTheLocksCurrentlyHeld() throws Exception {
         assertThatThrownBy(() -> other.assertLocked("seat", 12))
                 .isInstanceOf(AssertionError.class)
                 .hasMessage("Expected the application to have the lock \"seat\" [12] now, but it has none.");
@@ -138,7 +138,7 @@ class AssertLockedTests {
     // ---- what the other instance cannot do
 
     @Test
-    void itDoesNotHoldWhatTheApplicationHas() throws Exception {
+    void otherInstanceCannotHoldLockHeldByApplication() throws Exception {
         locks.run(
                 SEAT,
                 lease -> assertThatThrownBy(() -> other.holds("seat", 12))
@@ -147,7 +147,7 @@ class AssertLockedTests {
     }
 
     @Test
-    void itTakesAwayOnlyWhatTheApplicationHas() throws Exception {
+    void otherInstanceCanTakeAwayOnlyHeldLocks() throws Exception {
         locks.run(
                 Resource.of("seat", "13"),
                 lease -> assertThatThrownBy(() -> other.takesAway("seat", 12))

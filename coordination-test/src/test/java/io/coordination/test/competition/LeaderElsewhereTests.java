@@ -16,14 +16,14 @@ import org.junit.jupiter.api.Test;
 /** Verifies that the application is the leader exactly when the test allows it. */
 class LeaderElsewhereTests {
 
-    private final Arbiter arbiter = new Arbiter(Monitor.PATIENCE);
+    private final CompetingLeaseStore arbiter = new CompetingLeaseStore(Monitor.DEFAULT_TIMEOUT);
     private final DistributedLockManager locks =
-            Impatience.with(new LockManagerBuilder().store(arbiter).build(), arbiter);
+            FailFastInvocationHandler.decorate(new LockManagerBuilder().store(arbiter).build(), arbiter);
     private final InstanceCoordinator coordinator = new CoordinatorBuilder(new ProcessId("application", 1), locks)
             .group("expiry", GroupSettings.defaults())
             .group("reports", GroupSettings.defaults().withMayLead(false))
             .build();
-    private final OtherInstance other = new OtherInstance(arbiter, new TakenLocks(Monitor.PATIENCE), () -> coordinator);
+    private final OtherInstance other = new OtherInstance(arbiter, new TakenLocks(Monitor.DEFAULT_TIMEOUT), () -> coordinator);
 
     @BeforeEach
     void start() {
@@ -37,7 +37,7 @@ class LeaderElsewhereTests {
     }
 
     @Test
-    void theApplicationLeadsWhenTheOtherOneDoesNot() {
+    void applicationLeadsWhenOtherInstanceStepsDown() {
         for (int i = 0; i < 3; i++) {
             other.leads("expiry");
             assertThat(coordinator.isLeader("expiry")).isFalse();
@@ -48,17 +48,17 @@ class LeaderElsewhereTests {
     }
 
     @Test
-    void itLeadsAgainAfterTheTest() {
+    void applicationLeadsAgainAfterTheTest() {
         other.leads("expiry");
         other.disconnects();
 
-        other.leaves();
+        other.reset();
 
         assertThat(coordinator.isLeader("expiry")).isTrue();
     }
 
     @Test
-    void nobodyWaitsForAnApplicationThatMayNotLead() {
+    void stepDownDoesNotWaitForIneligibleApplication() {
         other.leads("reports");
         other.stepsDown("reports");
 
@@ -66,7 +66,7 @@ class LeaderElsewhereTests {
     }
 
     @Test
-    void aGroupThatThereIsNotIsNamed() {
+    void unknownGroupIsRejected() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> other.leads("expiri"))
                 .withMessageContaining("expiri")

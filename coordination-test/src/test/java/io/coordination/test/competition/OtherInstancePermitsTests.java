@@ -19,51 +19,51 @@ import org.junit.jupiter.api.Timeout;
 class OtherInstancePermitsTests {
 
     private static final Resource EXPORTS = Resource.of("exports", "acme");
-    private static final LockOptions THREE =
+    private static final LockOptions THREE_PERMITS =
             LockOptions.defaults().withWaitAtMost(Duration.ofDays(1)).withPermits(3);
 
     @Test
-    void holdingALockHoldsAllItsPermits(DistributedLockManager locks, OtherInstance other) throws Exception {
+    void holdingLockHoldsAllItsPermits(DistributedLockManager locks, OtherInstance other) throws Exception {
         other.holds("exports", "acme");
-        assertThat(locks.tryAcquire(EXPORTS, THREE)).isEmpty();
+        assertThat(locks.tryAcquire(EXPORTS, THREE_PERMITS)).isEmpty();
 
         other.releases("exports", "acme");
-        assertThat(locks.tryAcquire(EXPORTS, THREE)).isPresent();
+        assertThat(locks.tryAcquire(EXPORTS, THREE_PERMITS)).isPresent();
     }
 
     @Test
-    void theApplicationGetsThePermitsThatAreLeft(DistributedLockManager locks, OtherInstance other) throws Exception {
+    void applicationGetsRemainingPermits(DistributedLockManager locks, OtherInstance other) throws Exception {
         other.holdsPermits("exports", "acme", 2);
         other.assertLocked(
                 "exports",
                 "acme",
-                () -> locks.run(EXPORTS, THREE, lease -> {
+                () -> locks.run(EXPORTS, THREE_PERMITS, lease -> {
                     other.assertLocked("exports", "acme");
                     assertThat(locks.permits()).containsExactly(new PermitStatus(EXPORTS, 3, 1, 0));
                 }));
 
         other.holdsPermits("exports", "acme", 3);
-        assertThat(locks.tryAcquire(EXPORTS, THREE)).isEmpty();
+        assertThat(locks.tryAcquire(EXPORTS, THREE_PERMITS)).isEmpty();
     }
 
     @Test
-    void aWaiterGetsAPermitAfterTheOtherInstanceHasFinished(DistributedLockManager locks, OtherInstance other)
+    void waiterGetsPermitAfterOtherInstanceFinishes(DistributedLockManager locks, OtherInstance other)
             throws Exception {
         AtomicInteger exports = new AtomicInteger();
         other.holds("exports", "acme").untilAsked(exports::incrementAndGet);
 
-        int seen = locks.call(EXPORTS, THREE, lease -> exports.get());
+        int seen = locks.call(EXPORTS, THREE_PERMITS, lease -> exports.get());
 
         assertThat(seen).isEqualTo(1);
     }
 
     @Test
-    void takingALockAwayEndsAllItsPermits(DistributedLockManager locks, OtherInstance other) throws Exception {
-        List<Lease> held = List.of(locks.acquire(EXPORTS, THREE), locks.acquire(EXPORTS, THREE));
+    void takingLockAwayRevokesAllItsPermits(DistributedLockManager locks, OtherInstance other) throws Exception {
+        List<Lease> held = List.of(locks.acquire(EXPORTS, THREE_PERMITS), locks.acquire(EXPORTS, THREE_PERMITS));
 
         other.takesAway("exports", "acme");
 
         assertThat(held).extracting(Lease::state).containsOnly(LeaseState.LOST);
-        assertThat(locks.tryAcquire(EXPORTS, THREE)).isEmpty();
+        assertThat(locks.tryAcquire(EXPORTS, THREE_PERMITS)).isEmpty();
     }
 }

@@ -22,24 +22,24 @@ import org.junit.jupiter.api.Timeout;
 class OtherInstanceTests {
 
     private static final Resource REPORT = Resource.of("report", "11");
-    private static final LockOptions PATIENT = LockOptions.defaults().withWaitAtMost(Duration.ofDays(1));
+    private static final LockOptions LONG_WAIT = LockOptions.defaults().withWaitAtMost(Duration.ofDays(1));
 
     @Test
-    void whoeverWantsALockThatItHoldsIsToldSoAtOnce(DistributedLockManager locks, OtherInstance other) {
+    void heldLockIsRefusedImmediately(DistributedLockManager locks, OtherInstance other) {
         other.holds("report", 11);
 
-        assertThatThrownBy(() -> locks.run(REPORT, PATIENT, lease -> {}))
+        assertThatThrownBy(() -> locks.run(REPORT, LONG_WAIT, lease -> {}))
                 .isInstanceOfSatisfying(
                         LockNotAcquiredException.class,
                         refused -> assertThat(refused.reason()).isEqualTo(Reason.BUSY))
                 .hasMessageContaining("held by other-instance/1 (as the test says)");
-        assertThat(locks.acquireAsync(REPORT, PATIENT)).isCompletedExceptionally();
-        assertThat(locks.callAsync(REPORT, PATIENT, lease -> CompletableFuture.completedFuture(1)))
+        assertThat(locks.acquireAsync(REPORT, LONG_WAIT)).isCompletedExceptionally();
+        assertThat(locks.callAsync(REPORT, LONG_WAIT, lease -> CompletableFuture.completedFuture(1)))
                 .isCompletedExceptionally();
     }
 
     @Test
-    void whoeverTriesOnceGetsNothing(DistributedLockManager locks, OtherInstance other) throws Exception {
+    void tryAcquireOfHeldLockReturnsEmpty(DistributedLockManager locks, OtherInstance other) throws Exception {
         other.holds("report");
 
         assertThat(locks.tryAcquire(Resource.named("report"), LockOptions.defaults()))
@@ -47,32 +47,32 @@ class OtherInstanceTests {
     }
 
     @Test
-    void whatItReleasesIsFree(DistributedLockManager locks, OtherInstance other) throws Exception {
+    void releasedLockIsFree(DistributedLockManager locks, OtherInstance other) throws Exception {
         other.holds("report");
 
         other.releases("report");
         other.releases("report");
 
-        assertThat(locks.tryAcquire(Resource.named("report"), PATIENT)).isPresent();
+        assertThat(locks.tryAcquire(Resource.named("report"), LONG_WAIT)).isPresent();
     }
 
     @Test
-    void whoeverAsksForALockThatItHoldsUntilAskedWaitsAndSeesWhatItDidLast(
+    void waiterSeesFinalActionOfUntilAsked(
             DistributedLockManager locks, OtherInstance other) throws Exception {
         AtomicInteger seats = new AtomicInteger(1);
         other.holds("report", 11).untilAsked(() -> seats.set(0));
         assertThat(seats).hasValue(1);
 
-        int left = locks.call(REPORT, PATIENT, lease -> seats.get());
+        int remainingSeats = locks.call(REPORT, LONG_WAIT, lease -> seats.get());
 
-        assertThat(left).isZero();
+        assertThat(remainingSeats).isZero();
     }
 
     @Test
-    void whoeverWaitsAlreadyIsServedWhenItLendsTheLock(DistributedLockManager locks, OtherInstance other) {
+    void existingWaiterIsServedByUntilAsked(DistributedLockManager locks, OtherInstance other) {
         HeldLock held = other.holds("report", 11);
-        held.isKept = false;
-        CompletableFuture<?> waiting = locks.acquireAsync(REPORT, PATIENT);
+        held.failsFast = false;
+        CompletableFuture<?> waiting = locks.acquireAsync(REPORT, LONG_WAIT);
         assertThat(waiting).isNotDone();
 
         held.untilAsked();
@@ -81,11 +81,11 @@ class OtherInstanceTests {
     }
 
     @Test
-    void whatItTakesAwayIsLostWithAllThatFollows(DistributedLockManager locks, OtherInstance other) {
-        CompletableFuture<LeaseLoss> told = new CompletableFuture<>();
+    void lockTakenAwayIsReportedAsLost(DistributedLockManager locks, OtherInstance other) {
+        CompletableFuture<LeaseLoss> reportedLoss = new CompletableFuture<>();
 
         assertThatThrownBy(() -> locks.run(REPORT, lease -> {
-                    lease.onLost(told::complete);
+                    lease.onLost(reportedLoss::complete);
                     lease.ensureHeld();
 
                     HeldLock taken = other.takesAway("report", 11);
@@ -95,21 +95,21 @@ class OtherInstanceTests {
                 }))
                 .isInstanceOf(LeaseLostException.class);
 
-        assertThat(told)
+        assertThat(reportedLoss)
                 .succeedsWithin(Duration.ofMinutes(1))
                 .extracting(LeaseLoss::reason)
                 .isEqualTo(LeaseLoss.Reason.TAKEN);
-        assertThatThrownBy(() -> locks.acquire(REPORT, PATIENT)).isInstanceOf(LockNotAcquiredException.class);
+        assertThatThrownBy(() -> locks.acquire(REPORT, LONG_WAIT)).isInstanceOf(LockNotAcquiredException.class);
     }
 
     @Test
-    void aLeaseThatDoesNotRenewItselfIsTakenAwayAsWell(DistributedLockManager locks, OtherInstance other) {
-        assertThatThrownBy(() -> locks.run(REPORT, PATIENT.withRenew(false), lease -> other.takesAway("report", 11)))
+    void nonRenewingLeaseCanBeTakenAway(DistributedLockManager locks, OtherInstance other) {
+        assertThatThrownBy(() -> locks.run(REPORT, LONG_WAIT.withRenew(false), lease -> other.takesAway("report", 11)))
                 .isInstanceOf(LeaseLostException.class);
     }
 
     @Test
-    void itTakesAwayWhatAnotherThreadIsAboutToHave(DistributedLockManager locks, OtherInstance other) {
+    void takesAwayLockThatAnotherThreadIsAcquiring(DistributedLockManager locks, OtherInstance other) {
         CompletableFuture<?> application = CompletableFuture.runAsync(() -> {
             try {
                 locks.run(REPORT, lease -> {
@@ -131,11 +131,11 @@ class OtherInstanceTests {
     }
 
     @Test
-    void whileItIsDisconnectedNobodyGetsALock(DistributedLockManager locks, OtherInstance other) throws Exception {
+    void noLockIsGrantedWhileDisconnected(DistributedLockManager locks, OtherInstance other) throws Exception {
         try (var before = locks.acquire(Resource.named("before"))) {
             other.disconnects();
 
-            assertThatThrownBy(() -> locks.run(REPORT, PATIENT, lease -> {}))
+            assertThatThrownBy(() -> locks.run(REPORT, LONG_WAIT, lease -> {}))
                     .isInstanceOfSatisfying(
                             LockNotAcquiredException.class,
                             refused -> assertThat(refused.reason()).isEqualTo(Reason.STORE_UNAVAILABLE))

@@ -15,14 +15,14 @@ import org.junit.jupiter.api.Test;
 /** Verifies that the simulated network faults take effect. */
 class WireTests {
 
-    private static final int A_WHILE = 200;
-    private static final int LONG = 30_000;
+    private static final int SHORT_TIMEOUT_MILLIS = 200;
+    private static final int LONG_TIMEOUT_MILLIS = 30_000;
 
     private ServerSocket listener;
     private Wire wire;
 
     @BeforeEach
-    void connectNothing() throws IOException {
+    void setUp() throws IOException {
         listener = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
         wire = new Wire(0, listener.getLocalPort());
     }
@@ -34,48 +34,48 @@ class WireTests {
     }
 
     @Test
-    void whatIsSaidArrives() throws IOException {
-        assertThatWhatIsSaidArrives();
+    void bytesAreForwarded() throws IOException {
+        assertBytesAreForwarded();
     }
 
     @Test
-    void whatIsSaidInSilenceArrivesWhenItIsHealed() throws IOException {
+    void bytesSentDuringSilenceArriveAfterHealing() throws IOException {
         try (Socket dialer = dial();
                 Socket acceptor = listener.accept()) {
             wire.silence(true, false);
             dialer.getOutputStream().write(1);
             acceptor.getOutputStream().write(2);
             assertThat(dialer.getInputStream().read()).isEqualTo(2);
-            acceptor.setSoTimeout(A_WHILE);
+            acceptor.setSoTimeout(SHORT_TIMEOUT_MILLIS);
             assertThatExceptionOfType(SocketTimeoutException.class)
                     .isThrownBy(() -> acceptor.getInputStream().read());
 
             wire.heal();
 
-            acceptor.setSoTimeout(LONG);
+            acceptor.setSoTimeout(LONG_TIMEOUT_MILLIS);
             assertThat(acceptor.getInputStream().read()).isEqualTo(1);
         }
     }
 
     @Test
-    void anEndIsNotHeardOfInSilence() throws IOException {
+    void endOfStreamIsDelayedDuringSilence() throws IOException {
         try (Socket dialer = dial();
                 Socket acceptor = listener.accept()) {
             wire.silence(true, true);
             acceptor.shutdownOutput();
-            dialer.setSoTimeout(A_WHILE);
+            dialer.setSoTimeout(SHORT_TIMEOUT_MILLIS);
             assertThatExceptionOfType(SocketTimeoutException.class)
                     .isThrownBy(() -> dialer.getInputStream().read());
 
             wire.heal();
 
-            dialer.setSoTimeout(LONG);
+            dialer.setSoTimeout(LONG_TIMEOUT_MILLIS);
             assertThat(dialer.getInputStream().read()).isEqualTo(-1);
         }
     }
 
     @Test
-    void aCutClosesWhatIsOpenAndWhatIsOpened() throws IOException {
+    void cutClosesExistingAndNewConnections() throws IOException {
         try (Socket dialer = dial();
                 Socket acceptor = listener.accept()) {
             wire.cut();
@@ -87,10 +87,10 @@ class WireTests {
             }
         }
         wire.heal();
-        assertThatWhatIsSaidArrives();
+        assertBytesAreForwarded();
     }
 
-    private void assertThatWhatIsSaidArrives() throws IOException {
+    private void assertBytesAreForwarded() throws IOException {
         try (Socket dialer = dial();
                 Socket acceptor = listener.accept()) {
             dialer.getOutputStream().write(1);
@@ -102,7 +102,7 @@ class WireTests {
 
     private Socket dial() throws IOException {
         Socket dialer = new Socket(InetAddress.getLoopbackAddress(), wire.port());
-        dialer.setSoTimeout(LONG);
+        dialer.setSoTimeout(LONG_TIMEOUT_MILLIS);
         return dialer;
     }
 }

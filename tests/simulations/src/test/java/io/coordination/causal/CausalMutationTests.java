@@ -11,12 +11,12 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class CausalMutationTests {
 
-    private static final int MOST = 60;
+    private static final int MAX_SEEDS = 60;
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutations")
-    void aWeakenedRuleIsNoticed(Mutation mutation) {
-        mutation.assertNoticedWithin(MOST, seed -> new CausalWalk(seed).run(CausalWalk.STEPS));
+    void weakenedRuleIsDetected(Mutation mutation) {
+        mutation.assertDetectedWithin(MAX_SEEDS, seed -> new CausalWalk(seed).run(CausalWalk.STEPS));
     }
 
     static Stream<Mutation> mutations() {

@@ -13,7 +13,7 @@ final class CausalMutations {
      */
     static final String NOT_CLOSED = "the set of discarded messages is not causally closed";
 
-    private static final String AFTER = ".* after a message that it happened before";
+    private static final String OUT_OF_ORDER = ".* after a message that it happened before";
     private static final String MISSING = ".* has not handled message .*|.* was always present, but does not receive .*";
     private static final String CONFIRMED = ".* received confirmation that message .*";
 
@@ -23,7 +23,7 @@ final class CausalMutations {
         return Stream.of(
                 new Mutation(
                         "causal dependencies are not awaited",
-                        AFTER,
+                        OUT_OF_ORDER,
                         Mutant.of(
                                 Deliveries.class,
                                 "processes.delivered(dependency.sender()) < dependency.number()",
@@ -45,7 +45,7 @@ final class CausalMutations {
                                         "advance(new ProcessId(message.id().sender().nodeId(), 1)")),
                 new Mutation(
                         "a departed process is forgotten before its messages are handled everywhere",
-                        MISSING + "|" + AFTER,
+                        MISSING + "|" + OUT_OF_ORDER,
                         Mutant.of(
                                 Membership.class,
                                 "log.forgotten() == log.delivered() && known == log.delivered()",
@@ -53,7 +53,7 @@ final class CausalMutations {
                 new Mutation(
                         "unlinked processes are not waited for",
                         ".* stopped waiting for .*",
-                        Mutant.of(Membership.class, "now - remote.unlinkedAt < longestSilence", "false")),
+                        Mutant.of(Membership.class, "now - remote.unlinkedAt < maxUnlinkedTime", "false")),
                 new Mutation(
                         "delivered messages are reported as handled",
                         CONFIRMED,
@@ -70,7 +70,7 @@ final class CausalMutations {
                                 "$0 if (true) return log.handled();")),
                 new Mutation(
                         "messages from other processes are discarded once handled locally",
-                        MISSING + "|" + AFTER,
+                        MISSING + "|" + OUT_OF_ORDER,
                         Mutant.of(
                                 KnownProcesses.class,
                                 "handledByAll(SenderLog log) {",
@@ -83,7 +83,7 @@ final class CausalMutations {
                                 "deliveredByAll(SenderLog log) {",
                                 "$0 if (true) return log.delivered();")),
                 new Mutation(
-                        NOT_CLOSED, MISSING, Mutant.of(KnownProcesses.class, "!remote.speaksOf(log.sender)", "false")),
+                        NOT_CLOSED, MISSING, Mutant.of(KnownProcesses.class, "!remote.digestContains(log.sender)", "false")),
                 new Mutation(
                         "no process reports progress on behalf of others",
                         CONFIRMED,

@@ -27,16 +27,16 @@ final class CausalWalk {
     private static final long MILLIS = 1_000_000;
 
     /** Processes freeze in one out of this many walks. */
-    private static final int FREEZING = 4;
+    private static final int FREEZE_EVERY = 4;
 
     /** In one out of this many walks, processes have an inbox and stop gracefully more often. */
-    private static final int STOPPING = 4;
+    private static final int INBOX_EVERY = 4;
 
     /** The maximum number of handlers that may advance the time simultaneously. */
-    private static final int MOST_LINGERING = 4;
+    private static final int MAX_LINGERING = 4;
 
     /** How long a process with no capacity left waits for unresponsive processes. */
-    private static final long IMPATIENCE = 1_000 * MILLIS;
+    private static final long SHORT_TIMEOUT = 1_000 * MILLIS;
 
     final Map<String, Long> counts = new TreeMap<>();
     final SplittableRandom random;
@@ -44,12 +44,12 @@ final class CausalWalk {
     final HappensBefore history = new HappensBefore();
     final SimulatedLinks links;
     final MessageSettings settings;
-    final long slowest;
+    final long maxHandlerNanos;
 
     /** The options of the subscribers to the two topics. */
     final List<SubscriberOptions> options;
 
-    final double failing;
+    final double failureRate;
 
     /** Processes that lagged behind in handling for too long. */
     final Set<ProcessId> wereBehind = new HashSet<>();
@@ -63,42 +63,42 @@ final class CausalWalk {
     private final long seed;
     private final List<String> nodes = new ArrayList<>();
     private final int voters;
-    private final boolean areCut;
-    private final int largest;
+    private final boolean cutsEnabled;
+    private final int maxPadding;
     private final Map<String, WalkProcess> running = new TreeMap<>();
     private final Map<ProcessId, SimulatedLinks.End> ends = new HashMap<>();
     private final Map<String, Long> incarnations = new HashMap<>();
     private final List<String> trace = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
     private int lingering;
-    private boolean wereApart;
+    private boolean werePartitioned;
     private boolean isHealed;
 
     CausalWalk(long seed) {
         this.seed = seed;
         this.random = new SplittableRandom(seed);
-        double harshness = random.nextDouble();
+        double faultLevel = random.nextDouble();
         this.links = new SimulatedLinks(
                 time,
                 random.split(),
-                0.2 * harshness * random.nextInt(2),
-                0.2 * harshness * random.nextInt(2),
-                0.1 * harshness * random.nextInt(2));
-        links.knowWhenAlone = hasInboxes();
+                0.2 * faultLevel * random.nextInt(2),
+                0.2 * faultLevel * random.nextInt(2),
+                0.1 * faultLevel * random.nextInt(2));
+        links.reportsAlone = hasInboxes();
         this.voters = 1 + random.nextInt(4);
         int workers = random.nextInt(3);
         for (int i = 0; i < voters + workers; i++) {
             nodes.add((i < voters ? "v" : "w") + i);
         }
-        this.areCut = random.nextInt(3) > 0;
-        this.largest = random.nextInt(8) == 0 ? 20_000 : 1;
+        this.cutsEnabled = random.nextInt(3) > 0;
+        this.maxPadding = random.nextInt(8) == 0 ? 20_000 : 1;
         this.settings = MessageSettings.defaults()
                 .withWindow(4 << random.nextInt(5))
                 .withUnhandledBytes(MessageSettings.LARGEST_PAYLOAD)
                 .withBufferedBytes(MessageSettings.LARGEST_PAYLOAD)
                 .withPatience(Duration.ofSeconds(1 + random.nextInt(10)));
-        this.slowest = (1 + random.nextInt(50)) * MILLIS;
-        this.failing = 0.4 * random.nextDouble() * random.nextInt(2);
+        this.maxHandlerNanos = (1 + random.nextInt(50)) * MILLIS;
+        this.failureRate = 0.4 * random.nextDouble() * random.nextInt(2);
         this.options = List.of(options(), options());
     }
 
@@ -110,7 +110,7 @@ final class CausalWalk {
     }
 
     void run(int steps) {
-        say(settings + ", " + options);
+        log(settings + ", " + options);
         nodes.forEach(this::start);
         for (int i = 0; i < steps; i++) {
             step();
@@ -122,30 +122,30 @@ final class CausalWalk {
     private void step() {
         String node = nodes.get(random.nextInt(nodes.size()));
         WalkProcess process = running.get(node);
-        int dice = random.nextInt(100);
+        int roll = random.nextInt(100);
         if (process == null) {
-            if (dice < 20) {
+            if (roll < 20) {
                 start(node);
             }
         } else if (process.end.isFrozen()) {
             count("steps while frozen");
-        } else if (dice < 2 && seed % FREEZING == 2) {
+        } else if (roll < 2 && seed % FREEZE_EVERY == 2) {
             freeze(process);
-        } else if (dice < 80) {
+        } else if (roll < 80) {
             int burst = random.nextInt(8) == 0 ? 20 : 1;
             for (int i = 0; i < burst; i++) {
                 process.publish();
             }
-        } else if (dice < (hasInboxes() ? 81 : 83)) {
-            say(process.self + " crashes");
+        } else if (roll < (hasInboxes() ? 81 : 83)) {
+            log(process.self + " crashes");
             count("crashes");
             end(process);
-        } else if (dice < 84) {
-            say(process.self + " leaves");
+        } else if (roll < 84) {
+            log(process.self + " leaves");
             process.synchronizer.close();
             count(hasInboxes() ? "stops with an inbox" : "goodbyes");
             end(process);
-        } else if (dice < 92) {
+        } else if (roll < 92) {
             cut(node, nodes.get(random.nextInt(nodes.size())));
         } else {
             mend(node, nodes.get(random.nextInt(nodes.size())));
@@ -160,7 +160,7 @@ final class CausalWalk {
         WalkProcess process = new WalkProcess(self, end, this);
         running.put(node, process);
         changes++;
-        say(self + " starts");
+        log(self + " starts");
         count("starts");
         links.connect(end);
         process.begin();
@@ -172,32 +172,32 @@ final class CausalWalk {
         links.leave(process.end);
         running.remove(process.self.nodeId());
         // Workers have no links to each other.
-        wereApart |= running.values().stream().noneMatch(each -> !each.end.isWorker && each.isJoined());
+        werePartitioned |= running.values().stream().noneMatch(candidate -> !candidate.end.isWorker && candidate.isJoined());
     }
 
     private void freeze(WalkProcess process) {
         Duration length = Duration.ofMillis(1_500 + random.nextInt(random.nextBoolean() ? 1_500 : 15_000));
-        say(process.self + " is frozen for " + length);
+        log(process.self + " is frozen for " + length);
         count("freezes");
-        wereApart = true;
+        werePartitioned = true;
         process.freeze(length);
     }
 
     private void cut(String node, String other) {
-        if (areCut) {
-            say(node + " and " + other + " are cut off from each other");
+        if (cutsEnabled) {
+            log(node + " and " + other + " are cut off from each other");
             links.cut(node, other);
             count("cuts");
         }
     }
 
     private void mend(String node, String other) {
-        say(node + " and " + other + " are linked again");
-        links.mend(node, other);
+        log(node + " and " + other + " are linked again");
+        links.restore(node, other);
     }
 
     private void heal() {
-        say("heals");
+        log("heals");
         isHealed = true;
         links.heal();
         nodes.stream().filter(node -> !running.containsKey(node)).forEach(this::start);
@@ -213,7 +213,7 @@ final class CausalWalk {
         for (int message = 0; message < history.messages(); message++) {
             checkHandled(message, message >= first);
         }
-        running.values().forEach(this::checkFloor);
+        running.values().forEach(this::checkQuiescent);
         long before = links.messages;
         pass(60_000);
         long idle = links.messages - before;
@@ -227,32 +227,32 @@ final class CausalWalk {
      * Verifies that a message handled by any running process was also handled by every process that was present or
      * received one of its causal predecessors.
      */
-    private void checkHandled(int message, boolean mustBe) {
-        if (!mustBe && running.values().stream().noneMatch(each -> each.hasHandled(message))) {
+    private void checkHandled(int message, boolean required) {
+        if (!required && running.values().stream().noneMatch(candidate -> candidate.hasHandled(message))) {
             return;
         }
         for (WalkProcess process : running.values()) {
             boolean isExcused = process.hasHandled(message)
                     || process.hasSkipped(message)
-                    || wasAnybodyAway() && process.hasLost(message);
+                    || mayHaveMissedMessages() && process.hasLost(message);
             int before = process.handledBefore(message);
-            if (!isExcused && (process.wasThere(message) || before >= 0)) {
+            if (!isExcused && (process.wasJoinedAt(message) || before >= 0)) {
                 throw violation(process.self + (before < 0 ? " was present" : " has handled " + before)
                         + ", but has not handled message " + message + " of " + history.sender(message));
             }
         }
     }
 
-    private void checkFloor(WalkProcess process) {
+    private void checkQuiescent(WalkProcess process) {
         MessagesStatus status = process.synchronizer.status();
-        boolean isFloor = status.state() == MessagesStatus.State.JOINED
+        boolean isQuiescent = status.state() == MessagesStatus.State.JOINED
                 && status.heldBackMessages() == 0
                 && status.unhandledMessages() == 0
                 && status.bufferedBytes() == 0
                 && status.keptBytes() == 0
                 && status.members().stream().allMatch(member -> member.linked() && member.unhandled() == 0)
                 && status.clock().entries().size() <= running.size();
-        if (!isFloor) {
+        if (!isQuiescent) {
             throw violation(process.self + " retains state after all messages were handled everywhere: " + status);
         }
     }
@@ -272,7 +272,7 @@ final class CausalWalk {
 
     /** Simulates a slow handler while other work continues. */
     void linger(long millis) {
-        if (lingering < MOST_LINGERING) {
+        if (lingering < MAX_LINGERING) {
             lingering++;
             time.advance(Duration.ofMillis(millis));
             lingering--;
@@ -284,12 +284,12 @@ final class CausalWalk {
     }
 
     boolean isRunning(ProcessId process) {
-        WalkProcess same = running.get(process.nodeId());
-        return same != null && same.self.equals(process);
+        WalkProcess current = running.get(process.nodeId());
+        return current != null && current.self.equals(process);
     }
 
     boolean hasInboxes() {
-        return seed % STOPPING == 1;
+        return seed % INBOX_EVERY == 1;
     }
 
     boolean isHealed() {
@@ -300,51 +300,51 @@ final class CausalWalk {
      * Whether any process could have missed messages that the others have discarded, or did not retain for lack of
      * capacity.
      */
-    boolean wasAnybodyAway() {
-        return largest > 1 || links.wereCut || wereApart || !wereBehind.isEmpty();
+    boolean mayHaveMissedMessages() {
+        return maxPadding > 1 || links.wereCut || werePartitioned || !wereBehind.isEmpty();
     }
 
     /** Returns the number of padding bytes to add to a message's number. */
     int padding() {
-        return random.nextInt(largest);
+        return random.nextInt(maxPadding);
     }
 
-    void left(WalkProcess by, MemberLeft left) {
-        boolean hasRoom = history.messages() < settings.window() && largest == 1;
-        long patience = hasRoom ? settings.patience().toNanos() : IMPATIENCE;
+    void left(WalkProcess observer, MemberLeft left) {
+        boolean hasCapacity = history.messages() < settings.window() && maxPadding == 1;
+        long timeout = hasCapacity ? settings.patience().toNanos() : SHORT_TIMEOUT;
         if (left.reason() == Reason.BEHIND) {
             wereBehind.add(left.process());
-            long waited = time.now().nanos() - history.at(new MessageId(by.self, left.firstUnhandled()));
-            if (hasRoom && waited < patience) {
-                problem(by.self + " reports after " + waited + " ns that " + left.process() + " is behind");
+            long waited = time.now().nanos() - history.publishedAt(new MessageId(observer.self, left.firstUnhandled()));
+            if (hasCapacity && waited < timeout) {
+                problem(observer.self + " reports after " + waited + " ns that " + left.process() + " is behind");
             }
         }
         if (left.reason() == Reason.SILENT) {
-            long apart = links.apart(by.end, ends.get(left.process()));
-            if (apart < patience) {
-                problem(by.self + " stopped waiting for " + left.process() + " after " + apart + " ns");
+            long unlinkedNanos = links.unlinkedNanos(observer.end, ends.get(left.process()));
+            if (unlinkedNanos < timeout) {
+                problem(observer.self + " stopped waiting for " + left.process() + " after " + unlinkedNanos + " ns");
             }
         }
         departures += left.reason() == Reason.BEHIND || left.reason() == Reason.SILENT ? 1 : 0;
     }
 
-    void problem(String what) {
-        say(what);
-        problems.add(what);
+    void problem(String text) {
+        log(text);
+        problems.add(text);
     }
 
-    void count(String what) {
-        counts.merge(what, 1L, Long::sum);
+    void count(String text) {
+        counts.merge(text, 1L, Long::sum);
     }
 
-    void say(String what) {
-        trace.add(time.now().nanos() / MILLIS + " ms: " + what);
+    void log(String text) {
+        trace.add(time.now().nanos() / MILLIS + " ms: " + text);
     }
 
-    private AssertionError violation(String what) {
-        say(what);
+    private AssertionError violation(String text) {
+        log(text);
         int from = Math.max(0, trace.size() - Integer.getInteger("walk.trace", 60));
         return new AssertionError(
-                "Seed " + seed + ": " + what + "\n" + String.join("\n", trace.subList(from, trace.size())));
+                "Seed " + seed + ": " + text + "\n" + String.join("\n", trace.subList(from, trace.size())));
     }
 }

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 class CausalWalkTests {
 
     /** The minimum event counts per 1,000 seeds, because walks in which nothing happens prove nothing. */
-    private static final Map<String, Long> LEAST = Map.ofEntries(
+    private static final Map<String, Long> MIN_COUNTS = Map.ofEntries(
             Map.entry("handled", 500_000L),
             Map.entry("given up", 10_000L),
             Map.entry("held back", 150_000L),
@@ -33,53 +33,53 @@ class CausalWalkTests {
             Map.entry("relations checked", 40_000L));
 
     @Test
-    void everybodyHandlesEverythingInCausalOrder() {
+    void allProcessesHandleAllMessagesInCausalOrder() {
         long first = Long.getLong("walk.seed", 0);
         long seeds = Long.getLong("walk.seed") != null ? 1 : Long.getLong("walk.seeds", 60);
         Map<String, Long> counts = new TreeMap<>();
-        ListAppender<ILoggingEvent> bugs = new ListAppender<>();
-        bugs.start();
+        ListAppender<ILoggingEvent> loggedFailures = new ListAppender<>();
+        loggedFailures.start();
         Logger runtime = (Logger) LoggerFactory.getLogger("io.coordination.runtime");
-        runtime.addAppender(bugs);
+        runtime.addAppender(loggedFailures);
         for (long seed = first; seed < first + seeds; seed++) {
             CausalWalk walk = new CausalWalk(seed);
             walk.run(CausalWalk.STEPS);
-            walk.counts.forEach((what, count) -> counts.merge(what, count, Long::sum));
+            walk.counts.forEach((event, count) -> counts.merge(event, count, Long::sum));
         }
-        runtime.detachAppender(bugs);
-        assertThat(bugs.list).isEmpty();
+        runtime.detachAppender(loggedFailures);
+        assertThat(loggedFailures.list).isEmpty();
         System.out.println("causal walks: " + seeds + " seeds, " + counts);
         if (seeds > 1) {
             assertThat(perThousand(counts, seeds))
                     .allSatisfy(
-                            (what, count) -> assertThat(count).as(what).isGreaterThan(LEAST.getOrDefault(what, 0L)));
-            assertThat(counts).containsKeys(LEAST.keySet().toArray(String[]::new));
+                            (event, count) -> assertThat(count).as(event).isGreaterThan(MIN_COUNTS.getOrDefault(event, 0L)));
+            assertThat(counts).containsKeys(MIN_COUNTS.keySet().toArray(String[]::new));
         }
     }
 
     /** Seeds in which messages are skipped, a sender terminates or a process catches up with rare timing. */
     @ParameterizedTest
     @ValueSource(longs = {1263, 5435, 7592, 12682})
-    void orderHoldsAroundMessagesThatAreGone(long seed) {
+    void orderHoldsAroundDiscardedMessages(long seed) {
         assertThat(SimulateMessages.violation(seed)).isNull();
     }
 
     /** Seeds in which a link is restored to a process that has joined or been frozen in the meantime. */
     @ParameterizedTest
     @ValueSource(longs = {650, 2742, 6138, 9898, 15894})
-    void aProcessThatLinksAgainIsWaitedFor(long seed) {
+    void reconnectedProcessIsWaitedFor(long seed) {
         assertThat(SimulateMessages.violation(seed)).isNull();
     }
 
     @Test
-    void aPhaseFromAnEarlierLinkIsNoticed() {
+    void stalePhaseFromAnEarlierLinkIsDetected() {
         assertThat(Mutant.of(Broadcast.class, "remote.phase = null;", "").run(() -> SimulateMessages.violation(2742)))
                 .contains("is DELIVERED, but");
     }
 
     private static Map<String, Long> perThousand(Map<String, Long> counts, long seeds) {
         Map<String, Long> scaled = new TreeMap<>();
-        counts.forEach((what, count) -> scaled.put(what, count * 1_000 / seeds));
+        counts.forEach((event, count) -> scaled.put(event, count * 1_000 / seeds));
         return scaled;
     }
 }

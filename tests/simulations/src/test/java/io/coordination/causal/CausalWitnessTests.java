@@ -43,10 +43,10 @@ class CausalWitnessTests {
     }
 
     @Test
-    void whoWasAwayGoesOnWhereAnotherOneHasAllThatItHad() {
-        assertThat(storyOfOneThatWasAway()).contains("own");
+    void stateTransferAfterPartitionKeepsOwnMessages() {
+        assertThat(storyAfterPartition()).contains("own");
         assertThat(Mutant.of(CutRequests.class, ">= each.getValue()", ">= 0")
-                        .run(CausalWitnessTests::storyOfOneThatWasAway))
+                        .run(CausalWitnessTests::storyAfterPartition))
                 .doesNotContain("own");
     }
 
@@ -54,39 +54,39 @@ class CausalWitnessTests {
      * The other instances run out of capacity and stop waiting early. The partitioned instance still has its own
      * message, which they have not received.
      */
-    private static String storyOfOneThatWasAway() {
-        Instances all = new Instances();
-        all.settings = MessageSettings.defaults().withWindow(4).withPatience(Duration.ofSeconds(10));
-        Instance a = all.start("a", new Story().subscriber());
-        Instance b = all.start("b", new Story().subscriber());
+    private static String storyAfterPartition() {
+        Instances cluster = new Instances();
+        cluster.settings = MessageSettings.defaults().withWindow(4).withPatience(Duration.ofSeconds(10));
+        Instance a = cluster.start("a", new Story().subscriber());
+        Instance b = cluster.start("b", new Story().subscriber());
         Story story = new Story();
-        Instance c = all.start("c", story.subscriber());
-        all.links.cut("a", "c");
-        all.links.cut("b", "c");
+        Instance c = cluster.start("c", story.subscriber());
+        cluster.links.cut("a", "c");
+        cluster.links.cut("b", "c");
         c.publish("story", "own ");
         for (int i = 0; i < 33; i++) {
             a.publish("story", "a" + i + " ");
             b.publish("story", "b" + i + " ");
-            all.pass(Duration.ofMillis(20));
+            cluster.pass(Duration.ofMillis(20));
         }
-        all.pass(CUT);
-        long late = all.time.now().nanos() + 100_000_000;
-        all.links.losing = (from, to, body) -> from.equals(c.self)
+        cluster.pass(CUT);
+        long lossEndsAt = cluster.time.now().nanos() + 100_000_000;
+        cluster.links.extraLoss = (from, to, body) -> from.equals(c.self)
                 && body.bytes()[0] == SyncWriter.PUBLISHED
-                && all.time.now().nanos() < late;
-        all.links.mend("a", "c");
-        all.links.mend("b", "c");
-        all.pass(Duration.ofSeconds(5));
-        assertThat(c.news).contains("skipped 1 to 33 of a/1");
+                && cluster.time.now().nanos() < lossEndsAt;
+        cluster.links.restore("a", "c");
+        cluster.links.restore("b", "c");
+        cluster.pass(Duration.ofSeconds(5));
+        assertThat(c.events).contains("skipped 1 to 33 of a/1");
         assertThat(story.text).contains("a0", "a32", "b0", "b32");
         return story.text;
     }
 
     @Test
-    void whoBeginsIsGivenWhatComesAfterWhatItIsGiven() {
-        assertThat(storyOfOneThatBegins()).isEqualTo("cause effect ");
-        assertThat(Mutant.of(KnownProcesses.class, "!speaksOfAll(remote)", "false")
-                        .run(CausalWitnessTests::storyOfOneThatBegins))
+    void joiningInstanceReceivesTheEffectAfterTheCause() {
+        assertThat(storyOfJoiningInstance()).isEqualTo("cause effect ");
+        assertThat(Mutant.of(KnownProcesses.class, "!digestCoversAllSenders(remote)", "false")
+                        .run(CausalWitnessTests::storyOfJoiningInstance))
                 .isEqualTo("cause ");
     }
 
@@ -94,99 +94,99 @@ class CausalWitnessTests {
      * The new instance starts from the position of {@code d}. Instance {@code d} has learned from {@code v} that the
      * effect was handled, but nothing about the cause, whose sender has left permanently.
      */
-    private static String storyOfOneThatBegins() {
-        Instances all = new Instances();
-        all.links.cut("e", "s");
-        Instance d = all.start("d", told(new Story()));
-        Instance e = all.start("e", told(new Story()));
-        Instance s = all.start("s", told(new Story()));
+    private static String storyOfJoiningInstance() {
+        Instances cluster = new Instances();
+        cluster.links.cut("e", "s");
+        Instance d = cluster.start("d", withoutTransfer(new Story()));
+        Instance e = cluster.start("e", withoutTransfer(new Story()));
+        Instance s = cluster.start("s", withoutTransfer(new Story()));
         // Drop the progress reports from e to d.
-        all.links.losing = (from, to, body) -> from.equals(e.self) && to.equals(d.self);
+        cluster.links.extraLoss = (from, to, body) -> from.equals(e.self) && to.equals(d.self);
         s.publish("story", "cause ");
-        all.settle();
+        cluster.settle();
         d.publish("story", "effect ");
-        all.settle();
+        cluster.settle();
         s.crash();
-        all.pass(Duration.ofSeconds(5));
-        all.links.cut("d", "v");
-        Instance v = all.start("v", told(new Story()));
-        all.links.losing = (from, to, body) -> false;
+        cluster.pass(Duration.ofSeconds(5));
+        cluster.links.cut("d", "v");
+        Instance v = cluster.start("v", withoutTransfer(new Story()));
+        cluster.links.extraLoss = (from, to, body) -> false;
         e.synchronizer.close();
         e.crash();
-        all.links.mend("d", "v");
-        all.pass(Duration.ofMillis(2));
-        all.links.losing = (from, to, body) -> from.equals(v.self) && to.equals(d.self);
-        all.links.cut("v", "x");
+        cluster.links.restore("d", "v");
+        cluster.pass(Duration.ofMillis(2));
+        cluster.links.extraLoss = (from, to, body) -> from.equals(v.self) && to.equals(d.self);
+        cluster.links.cut("v", "x");
         Story story = new Story();
-        all.start("x", told(story));
+        cluster.start("x", withoutTransfer(story));
         return story.text;
     }
 
     @Test
-    void copiesThatStartTogetherWaitForARegisteredOne() {
-        assertThat(newsOfACopyWithASlowLink()).isEmpty();
+    void instancesStartingTogetherWaitForARegisteredOne() {
+        assertThat(eventsOfInstanceWithSlowLink()).isEmpty();
         assertThat(Mutant.of(Joining.class, "if (running == null", "$0 || startedAt >= 0")
-                        .run(CausalWitnessTests::newsOfACopyWithASlowLink))
+                        .run(CausalWitnessTests::eventsOfInstanceWithSlowLink))
                 .contains("skipped 1 to 1 of old/1");
     }
 
-    private static List<String> newsOfACopyWithASlowLink() {
-        Instances all = new Instances();
-        all.links.areDiscovered = true;
-        all.start("old", told(new Story())).publish("story", "before ");
-        List<Instance> copies = new ArrayList<>();
+    private static List<String> eventsOfInstanceWithSlowLink() {
+        Instances cluster = new Instances();
+        cluster.links.areDiscovered = true;
+        cluster.start("old", withoutTransfer(new Story())).publish("story", "before ");
+        List<Instance> starting = new ArrayList<>();
         for (String node : List.of("a", "b")) {
-            all.links.cut("old", node);
-            Instance copy = all.create(node, builder -> builder);
-            copy.end.list("old");
-            copy.start();
-            copies.add(copy);
+            cluster.links.cut("old", node);
+            Instance instance = cluster.create(node, builder -> builder);
+            instance.end.list("old");
+            instance.start();
+            starting.add(instance);
         }
-        all.pass(CUT);
-        all.links.heal();
-        all.awaitPart();
-        return copies.get(0).news;
+        cluster.pass(CUT);
+        cluster.links.heal();
+        cluster.awaitJoin();
+        return starting.get(0).events;
     }
 
     @Test
-    void busyWorkersReachEachOtherAgainWhenTheirOnlyVoterReturnsLate() {
-        assertThat(skipsLongAfterTheVoterHasReturned()).isEmpty();
+    void busyWorkersRecoverWhenTheOnlyVoterReturnsLate() {
+        assertThat(skipsLongAfterVoterReturns()).isEmpty();
         assertThat(Mutant.of(Broadcast.class, "remote.phase == Phase.RESYNCING", "false")
-                        .run(CausalWitnessTests::skipsLongAfterTheVoterHasReturned))
+                        .run(CausalWitnessTests::skipsLongAfterVoterReturns))
                 .isNotEmpty();
     }
 
-    private static List<String> skipsLongAfterTheVoterHasReturned() {
-        Instances all = new Instances();
+    private static List<String> skipsLongAfterVoterReturns() {
+        Instances cluster = new Instances();
         List<Instance> running = new ArrayList<>();
-        Instance voter = all.start("voter");
+        Instance voter = cluster.start("voter");
         for (String node : List.of("a", "b")) {
-            running.add(all.createWorker(node, builder -> builder));
+            running.add(cluster.createWorker(node, builder -> builder));
             running.get(running.size() - 1).start();
         }
-        all.awaitPart();
+        cluster.awaitJoin();
         voter.synchronizer.close();
         voter.crash();
-        publishFor(all.settings.patience().plusSeconds(5), running, all);
-        running.add(all.create("voter", builder -> builder));
+        publishFor(cluster.settings.patience().plusSeconds(5), running, cluster);
+        running.add(cluster.create("voter", builder -> builder));
         running.get(2).start();
-        publishFor(Duration.ofSeconds(10), running, all);
-        running.forEach(each -> each.news.clear());
-        publishFor(Duration.ofSeconds(10), running, all);
-        return running.stream().flatMap(each -> each.news.stream()).toList();
+        publishFor(Duration.ofSeconds(10), running, cluster);
+        running.forEach(member -> member.events.clear());
+        publishFor(Duration.ofSeconds(10), running, cluster);
+        return running.stream().flatMap(member -> member.events.stream()).toList();
     }
 
-    private static void publishFor(Duration length, List<Instance> publishers, Instances all) {
+    private static void publishFor(Duration length, List<Instance> publishers, Instances cluster) {
         for (long millis = 0; millis < length.toMillis(); millis += 20) {
-            publishers.forEach(each -> {
-                Object unused = each.synchronizer.publish("story", "text");
+            publishers.forEach(member -> {
+                Object unused = member.synchronizer.publish("story", "text");
             });
-            all.pass(Duration.ofMillis(20));
+            cluster.pass(Duration.ofMillis(20));
         }
     }
 
     /** Creates a subscriber that does not take part in state transfer. */
-    private static Subscriber<String> told(Story story) {
+    private static Subscriber<String> withoutTransfer(Story story) {
         return Subscriber.of("story", String.class, story);
     }
 }

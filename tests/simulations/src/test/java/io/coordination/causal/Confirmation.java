@@ -16,7 +16,7 @@ final class Confirmation {
     private final int departures;
     private final int changes;
     private final List<Expected> linked = new ArrayList<>();
-    private final List<Expected> around = new ArrayList<>();
+    private final List<Expected> indirectlyLinked = new ArrayList<>();
 
     private record Expected(WalkProcess process, int joins) {}
 
@@ -28,9 +28,9 @@ final class Confirmation {
         this.departures = walk.departures;
         this.changes = walk.changes;
         if (guarantee != Guarantee.ACCEPTED && walk.links.isReliable()) {
-            for (WalkProcess each : walk.running()) {
-                if (each.isPresent() && !walk.wereBehind.contains(each.self)) {
-                    expect(each);
+            for (WalkProcess candidate : walk.running()) {
+                if (candidate.isPresent() && !walk.wereBehind.contains(candidate.self)) {
+                    expect(candidate);
                 }
             }
         }
@@ -40,15 +40,15 @@ final class Confirmation {
         Expected expected = new Expected(process, process.joins);
         if (process == publisher || walk.links.areLinked(publisher.end, process.end)) {
             linked.add(expected);
-        } else if (isAround(process) && !process.end.isFrozen()) {
+        } else if (isIndirectlyLinked(process) && !process.end.isFrozen()) {
             // A frozen process cannot report that it has lost its link, so no other process reports on its behalf
 
-            around.add(expected);
+            indirectlyLinked.add(expected);
         }
     }
 
     /** Whether some participating process is linked to both the publisher and the given process. */
-    private boolean isAround(WalkProcess process) {
+    private boolean isIndirectlyLinked(WalkProcess process) {
         return walk.running().stream()
                 .anyMatch(other -> other.isPresent()
                         && !walk.wereBehind.contains(other.self)
@@ -56,7 +56,7 @@ final class Confirmation {
                         && walk.links.areLinked(other.end, process.end));
     }
 
-    void completes(MessageId id, Throwable failure) {
+    void onCompletion(MessageId id, Throwable failure) {
         if (publisher.isGone()) {
             return;
         }
@@ -64,9 +64,9 @@ final class Confirmation {
         if (failure != null || walk.departures != departures) {
             return;
         }
-        linked.forEach(each -> check(each, id));
+        linked.forEach(candidate -> check(candidate, id));
         if (walk.changes == changes) {
-            around.stream().filter(each -> isAround(each.process)).forEach(each -> check(each, id));
+            indirectlyLinked.stream().filter(candidate -> isIndirectlyLinked(candidate.process)).forEach(candidate -> check(candidate, id));
         }
     }
 
@@ -76,8 +76,8 @@ final class Confirmation {
             return;
         }
         walk.count("confirmations checked");
-        boolean isTrue = guarantee == Guarantee.HANDLED ? process.hasHandled(message) : process.hasBeenGiven(id);
-        if (!isTrue) {
+        boolean holds = guarantee == Guarantee.HANDLED ? process.hasHandled(message) : process.hasReceived(id);
+        if (!holds) {
             walk.problem(
                     publisher.self + " received confirmation that message " + message + " is " + guarantee + ", but " + process.self + " has not reached that state: " + publisher.synchronizer.status().members());
         }

@@ -21,35 +21,35 @@ final class HappensBefore {
     /**
      * A published message.
      *
-     * @param past all messages that happened before it
+     * @param causalPast all messages that happened before it
      */
-    private record Message(ProcessId sender, String topic, long at, BitSet past) {}
+    private record Message(ProcessId sender, String topic, long publishedAt, BitSet causalPast) {}
 
     /** Records a published message and returns its number in the history. */
-    int published(ProcessId by, String topic, long at) {
+    int published(ProcessId sender, String topic, long publishedAt) {
         int message = messages.size();
-        BitSet knows = knownTo(by);
-        messages.add(new Message(by, topic, at, (BitSet) knows.clone()));
-        knows.set(message);
+        BitSet knownMessages = knownTo(sender);
+        messages.add(new Message(sender, topic, publishedAt, (BitSet) knownMessages.clone()));
+        knownMessages.set(message);
         return message;
     }
 
     /** Records the id that the sender assigned to the message. */
-    void isCalled(MessageId id, int message) {
+    void assignId(MessageId id, int message) {
         numbers.put(id, message);
     }
 
     /** Records that the sender holds the message back until it has joined. */
-    void isKept(int message) {
+    void markDeferred(int message) {
         knownTo(sender(message)).clear(message);
     }
 
     /** Records that a deferred message is published now, causally after everything that its sender knows. */
-    void leaves(int message, long at) {
-        Message kept = messages.get(message);
-        BitSet knows = knownTo(kept.sender);
-        messages.set(message, new Message(kept.sender, kept.topic, at, (BitSet) knows.clone()));
-        knows.set(message);
+    void publishDeferred(int message, long publishedAt) {
+        Message deferred = messages.get(message);
+        BitSet knownMessages = knownTo(deferred.sender);
+        messages.set(message, new Message(deferred.sender, deferred.topic, publishedAt, (BitSet) knownMessages.clone()));
+        knownMessages.set(message);
     }
 
     /** Removes a message whose publication was refused. It must be the most recent one. */
@@ -60,18 +60,18 @@ final class HappensBefore {
 
     /** Records that a message was delivered to a process, which therefore knows its whole causal past. */
     void learns(ProcessId process, int message) {
-        BitSet knows = knownTo(process);
-        knows.or(past(message));
-        knows.set(message);
+        BitSet knownMessages = knownTo(process);
+        knownMessages.or(causalPast(message));
+        knownMessages.set(message);
     }
 
     /** Records that a process received state that another process built from the given messages. */
-    void learns(ProcessId process, BitSet all) {
-        all.stream().forEach(message -> learns(process, message));
+    void learns(ProcessId process, BitSet handledMessages) {
+        handledMessages.stream().forEach(message -> learns(process, message));
     }
 
-    BitSet past(int message) {
-        return messages.get(message).past;
+    BitSet causalPast(int message) {
+        return messages.get(message).causalPast;
     }
 
     ProcessId sender(int message) {
@@ -83,8 +83,8 @@ final class HappensBefore {
     }
 
     /** Returns the time at which the message was published. */
-    long at(MessageId id) {
-        return messages.get(numbers.get(id)).at;
+    long publishedAt(MessageId id) {
+        return messages.get(numbers.get(id)).publishedAt;
     }
 
     /** Returns the number of the message, or null if it was not published. */
@@ -97,6 +97,6 @@ final class HappensBefore {
     }
 
     private BitSet knownTo(ProcessId process) {
-        return known.computeIfAbsent(process, each -> new BitSet());
+        return known.computeIfAbsent(process, key -> new BitSet());
     }
 }

@@ -8,7 +8,7 @@ import ch.qos.logback.core.read.ListAppender;
 import io.coordination.ProcessId;
 import io.coordination.causal.Instances.Instance;
 import io.coordination.causal.SyncMessage.CutPart;
-import io.coordination.causal.SyncMessage.CutWanted;
+import io.coordination.causal.SyncMessage.CutRequest;
 import io.coordination.causal.SyncMessage.Digest;
 import io.coordination.causal.SyncMessage.Forgotten;
 import io.coordination.causal.SyncMessage.Phase;
@@ -16,7 +16,7 @@ import io.coordination.causal.SyncMessage.Presence;
 import io.coordination.causal.SyncMessage.Progress;
 import io.coordination.causal.SyncMessage.Published;
 import io.coordination.causal.SyncMessage.Range;
-import io.coordination.causal.SyncMessage.Wanted;
+import io.coordination.causal.SyncMessage.ResendRequest;
 import io.coordination.channel.Body;
 import io.coordination.channel.MalformedMessageException;
 import java.time.Duration;
@@ -36,20 +36,20 @@ import org.slf4j.LoggerFactory;
  */
 class HostileMemberTests {
 
-    private static final int TALKS = Integer.getInteger("member.talks", 200);
+    private static final int RUNS = Integer.getInteger("member.talks", 200);
     private static final int MESSAGES = 300;
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     @Test
-    void theOthersFailNowhereAndStayInTheirBounds() throws MalformedMessageException {
+    void otherInstancesNeitherFailNorExceedTheirBounds() throws MalformedMessageException {
         // Failures of effects and observers are logged rather than thrown
         ListAppender<ILoggingEvent> failures = new ListAppender<>();
         failures.start();
         Logger runtime = (Logger) LoggerFactory.getLogger("io.coordination.runtime");
         runtime.addAppender(failures);
         try {
-            for (int seed = 0; seed < TALKS; seed++) {
-                talk(seed);
+            for (int seed = 0; seed < RUNS; seed++) {
+                runSeed(seed);
                 assertThat(failures.list).as("failures, seed " + seed).isEmpty();
             }
         } finally {
@@ -57,44 +57,44 @@ class HostileMemberTests {
         }
     }
 
-    private static void talk(int seed) throws MalformedMessageException {
-        Instances all = new Instances();
-        all.settings = MessageSettings.defaults()
+    private static void runSeed(int seed) throws MalformedMessageException {
+        Instances cluster = new Instances();
+        cluster.settings = MessageSettings.defaults()
                 .withWindow(MessageSettings.SMALLEST_WINDOW)
-                .withPatience(PATIENCE);
-        Instance one = all.start("one");
-        Instance two = all.start("two", Subscriber.of("honest", String.class, message -> {}));
-        Instance liar = all.start("liar");
-        Lies lies = new Lies(new SplittableRandom(seed), List.of(one.self, two.self, liar.self));
+                .withPatience(TIMEOUT);
+        Instance first = cluster.start("one");
+        Instance second = cluster.start("two", Subscriber.of("honest", String.class, message -> {}));
+        Instance hostile = cluster.start("liar");
+        RandomMessages messages = new RandomMessages(new SplittableRandom(seed), List.of(first.self, second.self, hostile.self));
         for (int i = 0; i < MESSAGES; i++) {
-            Instance victim = i % 2 == 0 ? one : two;
-            victim.end.hand(liar.self, SyncWriter.write(liar.self, lies.next(victim.self)));
-            all.pass(Duration.ofMillis(5));
+            Instance victim = i % 2 == 0 ? first : second;
+            victim.end.inject(hostile.self, SyncWriter.write(hostile.self, messages.next(victim.self)));
+            cluster.pass(Duration.ofMillis(5));
             check(victim, seed);
         }
-        for (Instance victim : List.of(one, two)) {
-            long before = all.links.messages;
-            all.pass(PATIENCE);
-            assertThat(all.links.messages - before).as("messages, seed " + seed).isLessThan(2_000);
+        for (Instance victim : List.of(first, second)) {
+            long before = cluster.links.messages;
+            cluster.pass(TIMEOUT);
+            assertThat(cluster.links.messages - before).as("messages, seed " + seed).isLessThan(2_000);
             check(victim, seed);
         }
     }
 
     private static void check(Instance victim, int seed) {
         MessagesStatus status = victim.synchronizer.status();
-        assertThat(status.members().size()).as("members, seed " + seed).isLessThan(SyncMessage.MOST_PROCESSES);
+        assertThat(status.members().size()).as("members, seed " + seed).isLessThan(SyncMessage.MAX_PROCESSES);
         assertThat(status.heldBackMessages())
                 .as("held back, seed " + seed)
-                .isLessThanOrEqualTo(SyncMessage.MOST_PROCESSES * MessageSettings.SMALLEST_WINDOW);
+                .isLessThanOrEqualTo(SyncMessage.MAX_PROCESSES * MessageSettings.SMALLEST_WINDOW);
     }
 
-    private static final class Lies {
+    private static final class RandomMessages {
 
         private final SplittableRandom random;
         private final List<ProcessId> known;
         private final Map<MessageId, Published> published = new HashMap<>();
 
-        Lies(SplittableRandom random, List<ProcessId> known) {
+        RandomMessages(SplittableRandom random, List<ProcessId> known) {
             this.random = random;
             this.known = known;
         }
@@ -103,15 +103,15 @@ class HostileMemberTests {
             return switch (random.nextInt(8)) {
                 case 0, 1 ->
                     new Published(
-                            new MessageId(ownOrNobody(), positive()),
+                            new MessageId(ownOrUnknown(), positive()),
                             ids(),
                             "honest".substring(random.nextInt(3)),
                             text(),
                             Guarantee.HANDLED);
                 case 2, 3 -> new Digest(to.incarnation(), natural(), phase(), progress());
-                case 4 -> new Wanted(process(), List.of(range()));
+                case 4 -> new ResendRequest(process(), List.of(range()));
                 case 5 -> new Forgotten(process(), positive());
-                case 6 -> new CutWanted(random.nextLong(), random.nextInt(3), numbers());
+                case 6 -> new CutRequest(random.nextLong(), random.nextInt(3), numbers());
                 default -> new CutPart(random.nextLong(), 0, 1, text());
             };
         }
@@ -122,7 +122,7 @@ class HostileMemberTests {
         private Published published(MessageId id) {
             return published.computeIfAbsent(
                     id,
-                    first ->
+                    start ->
                             new Published(id, ids(), "honest".substring(random.nextInt(3)), text(), Guarantee.HANDLED));
         }
 
@@ -166,24 +166,24 @@ class HostileMemberTests {
         }
 
         private ProcessId process() {
-            return random.nextInt(4) == 0 ? nobody() : known.get(random.nextInt(known.size()));
+            return random.nextInt(4) == 0 ? unknownProcess() : known.get(random.nextInt(known.size()));
         }
 
         /**
          * Never returns one of the honest instances: messages relayed in their name are trusted, because the sender
          * knows the cluster secret.
          */
-        private ProcessId ownOrNobody() {
-            return random.nextInt(4) == 0 ? nobody() : known.get(known.size() - 1);
+        private ProcessId ownOrUnknown() {
+            return random.nextInt(4) == 0 ? unknownProcess() : known.get(known.size() - 1);
         }
 
-        private ProcessId nobody() {
+        private ProcessId unknownProcess() {
             return new ProcessId("unknown " + random.nextInt(10_000), random.nextInt(3));
         }
 
         private Range range() {
-            long first = positive();
-            return new Range(first, Math.max(first, natural()));
+            long start = positive();
+            return new Range(start, Math.max(start, natural()));
         }
 
         private long positive() {

@@ -17,7 +17,7 @@ import java.util.function.UnaryOperator;
 /** Synchronizers that communicate over fault-free links in virtual time. Payloads are strings. */
 public final class Instances {
 
-    static final Duration MOMENT = Duration.ofMillis(300);
+    static final Duration SETTLE_TIME = Duration.ofMillis(300);
 
     public final VirtualTime time = new VirtualTime();
     public final SimulatedLinks links = SimulatedLinks.withoutFaults(time);
@@ -31,23 +31,23 @@ public final class Instances {
             instance.subscribe(subscriber);
         }
         instance.start();
-        awaitPart();
+        awaitJoin();
         return instance;
     }
 
     /** Advances the time until started instances have joined, even if no other instance is present. */
-    public void awaitPart() {
+    public void awaitJoin() {
         pass(Duration.ofSeconds(6));
     }
 
     /** Creates an instance without starting it. */
-    public Instance create(String node, UnaryOperator<SynchronizerBuilder> more) {
-        return new Instance(nextProcess(node), false, more);
+    public Instance create(String node, UnaryOperator<SynchronizerBuilder> customizer) {
+        return new Instance(nextProcess(node), false, customizer);
     }
 
     /** Creates a worker, which links only to voters, without starting it. */
-    Instance createWorker(String node, UnaryOperator<SynchronizerBuilder> more) {
-        return new Instance(nextProcess(node), true, more);
+    Instance createWorker(String node, UnaryOperator<SynchronizerBuilder> customizer) {
+        return new Instance(nextProcess(node), true, customizer);
     }
 
     private ProcessId nextProcess(String node) {
@@ -78,7 +78,7 @@ public final class Instances {
 
     /** Advances the time far enough for messages to be handled and for all instances to learn that. */
     public void settle() {
-        pass(MOMENT);
+        pass(SETTLE_TIME);
     }
 
     /** A single simulated instance. */
@@ -89,14 +89,14 @@ public final class Instances {
         public final SimulatedLinks.End end;
 
         /** The observer notifications that do not concern individual messages. */
-        final List<String> news = Collections.synchronizedList(new ArrayList<>());
+        final List<String> events = Collections.synchronizedList(new ArrayList<>());
 
         final List<DeadLetter> deadLetters = Collections.synchronizedList(new ArrayList<>());
 
-        Instance(ProcessId self, boolean isWorker, UnaryOperator<SynchronizerBuilder> more) {
+        Instance(ProcessId self, boolean isWorker, UnaryOperator<SynchronizerBuilder> customizer) {
             this.self = self;
             this.end = links.join(self, isWorker);
-            SynchronizerBuilder builder = new SynchronizerBuilder(self, new Texts())
+            SynchronizerBuilder builder = new SynchronizerBuilder(self, new TextCodec())
                     .channel(end)
                     .timeSource(time)
                     .scheduler(time)
@@ -104,8 +104,8 @@ public final class Instances {
                     .farewell(Duration.ZERO)
                     .deadLetters(deadLetters::add)
                     .workers(task -> time.at(time.now().nanos(), task))
-                    .observer(new News());
-            this.synchronizer = more.apply(builder).build();
+                    .observer(new EventRecorder());
+            this.synchronizer = customizer.apply(builder).build();
         }
 
         CrossInstanceSynchronizer.Subscription subscribe(Subscriber<?> subscriber) {
@@ -138,28 +138,28 @@ public final class Instances {
             links.leave(end);
         }
 
-        private final class News implements MessageObserver {
+        private final class EventRecorder implements MessageObserver {
 
             @Override
             public void skipped(MessagesSkipped skipped) {
-                news.add("skipped " + skipped.first() + " to " + skipped.last() + " of " + skipped.sender()
+                events.add("skipped " + skipped.first() + " to " + skipped.last() + " of " + skipped.sender()
                         + (skipped.handledByOthers() ? "" : ", lost"));
             }
 
             @Override
             public void left(MemberLeft left) {
-                news.add(left.process() + " left: " + left.reason());
+                events.add(left.process() + " left: " + left.reason());
             }
 
             @Override
             public void leftEarly() {
-                news.add("left early");
+                events.add("left early");
             }
         }
     }
 
     /** Encodes and decodes strings. */
-    static final class Texts implements PayloadCodec {
+    static final class TextCodec implements PayloadCodec {
 
         @Override
         public byte[] write(Object value) {

@@ -16,7 +16,7 @@ class MessageLogTests {
 
     @ParameterizedTest
     @CsvSource({"GOODBYE,INFO", "REPLACED,INFO", "SILENT,WARN", "BEHIND,WARN"})
-    void warnsOnlyOfAProcessThatLeavesUnexpectedly(MemberLeft.Reason reason, String level) {
+    void onlyUnexpectedDeparturesAreLoggedAsWarnings(MemberLeft.Reason reason, String level) {
         Logger logger = (Logger) LoggerFactory.getLogger("io.coordination.causal");
         Level before = logger.getLevel();
         ListAppender<ILoggingEvent> lines = new ListAppender<>();

@@ -25,7 +25,7 @@ class PublishingTests {
 
     private static final Duration HOUR = Duration.ofHours(1);
 
-    private final Instances all = new Instances();
+    private final Instances cluster = new Instances();
     private final List<String> handled = new ArrayList<>();
     private boolean isFailing = true;
 
@@ -44,53 +44,53 @@ class PublishingTests {
 
     private static Reason refusal(Instance instance, String topic, Object payload) {
         AtomicReference<Reason> reason = new AtomicReference<>();
-        PublishOptions atOnce = PublishOptions.defaults().withWaitAtMost(Duration.ZERO);
+        PublishOptions noWait = PublishOptions.defaults().withWaitAtMost(Duration.ZERO);
         assertThatExceptionOfType(MessageRefusedException.class)
-                .isThrownBy(() -> instance.synchronizer.publish(topic, payload, atOnce))
+                .isThrownBy(() -> instance.synchronizer.publish(topic, payload, noWait))
                 .withMessageContaining("\"" + topic + "\" was not published. ")
                 .satisfies(refused -> reason.set(refused.reason()));
         return reason.get();
     }
 
     @Test
-    void everyRefusalSaysWhy() {
-        all.settings = MessageSettings.defaults().withWindow(MessageSettings.SMALLEST_WINDOW);
-        Instance one = all.create("one", builder -> builder);
-        assertThat(refusal(one, "topic", "early")).isEqualTo(Reason.NOT_JOINED);
-        one.subscribe(slow());
-        one.start();
-        all.awaitPart();
-        assertThat(refusal(one, "", "text")).isEqualTo(Reason.INVALID);
-        assertThat(refusal(one, "two\nlines", "text")).isEqualTo(Reason.INVALID);
-        assertThat(refusal(one, "topic", 7)).isEqualTo(Reason.INVALID);
-        assertThat(refusal(one, "topic", "x".repeat(MessageSettings.LARGEST_PAYLOAD + 1)))
+    void everyRefusalHasAReason() {
+        cluster.settings = MessageSettings.defaults().withWindow(MessageSettings.SMALLEST_WINDOW);
+        Instance publisher = cluster.create("one", builder -> builder);
+        assertThat(refusal(publisher, "topic", "early")).isEqualTo(Reason.NOT_JOINED);
+        publisher.subscribe(slow());
+        publisher.start();
+        cluster.awaitJoin();
+        assertThat(refusal(publisher, "", "text")).isEqualTo(Reason.INVALID);
+        assertThat(refusal(publisher, "two\nlines", "text")).isEqualTo(Reason.INVALID);
+        assertThat(refusal(publisher, "topic", 7)).isEqualTo(Reason.INVALID);
+        assertThat(refusal(publisher, "topic", "x".repeat(MessageSettings.LARGEST_PAYLOAD + 1)))
                 .isEqualTo(Reason.TOO_LARGE);
         for (int i = 0; i < MessageSettings.SMALLEST_WINDOW; i++) {
-            one.publish("topic", "x".repeat(MessageSettings.LARGEST_PAYLOAD));
+            publisher.publish("topic", "x".repeat(MessageSettings.LARGEST_PAYLOAD));
         }
-        assertThat(refusal(one, "topic", "text")).isEqualTo(Reason.NO_ROOM);
-        one.synchronizer.close();
-        assertThat(refusal(one, "topic", "late")).isEqualTo(Reason.CLOSED);
+        assertThat(refusal(publisher, "topic", "text")).isEqualTo(Reason.NO_ROOM);
+        publisher.synchronizer.close();
+        assertThat(refusal(publisher, "topic", "late")).isEqualTo(Reason.CLOSED);
     }
 
     @Test
-    void publishersWaitForRoomInTheirOrder() throws InterruptedException {
-        all.settings = MessageSettings.defaults().withWindow(MessageSettings.SMALLEST_WINDOW);
-        Instance one = all.start("one", slow());
+    void publishersWaitForCapacityInOrder() throws InterruptedException {
+        cluster.settings = MessageSettings.defaults().withWindow(MessageSettings.SMALLEST_WINDOW);
+        Instance publisher = cluster.start("one", slow());
         List<String> expected = new ArrayList<>();
         for (int i = 0; i < MessageSettings.SMALLEST_WINDOW; i++) {
-            one.publish("topic", "early " + i);
+            publisher.publish("topic", "early " + i);
             expected.add("early " + i);
         }
         List<Thread> publishers = new ArrayList<>();
         for (int i = 0; i < 10; i++) {
             String payload = "late " + i;
-            publishers.add(waiting(one, payload, HOUR, new CompletableFuture<>()));
+            publishers.add(startBlockedPublisher(publisher, payload, HOUR, new CompletableFuture<>()));
             expected.add(payload);
         }
         isFailing = false;
         while (handled.size() < expected.size()) {
-            all.settle();
+            cluster.settle();
         }
         for (Thread thread : publishers) {
             thread.join();
@@ -99,24 +99,24 @@ class PublishingTests {
     }
 
     @Test
-    void whoeverWaitsForRoomGivesUpInTimeOrWhenInterrupted() throws Exception {
-        all.settings = MessageSettings.defaults().withWindow(MessageSettings.SMALLEST_WINDOW);
-        Instance one = all.start("one", slow());
+    void blockedPublisherStopsOnTimeoutOrInterrupt() throws Exception {
+        cluster.settings = MessageSettings.defaults().withWindow(MessageSettings.SMALLEST_WINDOW);
+        Instance publisher = cluster.start("one", slow());
         for (int i = 0; i < MessageSettings.SMALLEST_WINDOW; i++) {
-            one.publish("topic", "early");
+            publisher.publish("topic", "early");
         }
         CompletableFuture<Throwable> late = new CompletableFuture<>();
         CompletableFuture<Throwable> stopped = new CompletableFuture<>();
-        Thread first = waiting(one, "late", Duration.ofSeconds(1), late);
-        Thread second = waiting(one, "stopped", HOUR, stopped);
-        all.pass(Duration.ofMillis(999));
+        Thread first = startBlockedPublisher(publisher, "late", Duration.ofSeconds(1), late);
+        Thread second = startBlockedPublisher(publisher, "stopped", HOUR, stopped);
+        cluster.pass(Duration.ofMillis(999));
         assertThat(first.getState()).isNotEqualTo(Thread.State.TERMINATED);
-        all.pass(Duration.ofMillis(1));
+        cluster.pass(Duration.ofMillis(1));
         assertThat(late.get()).isInstanceOf(MessageRefusedException.class).hasMessageContaining("waited PT1S");
         second.interrupt();
         assertThat(stopped.get()).isInstanceOf(MessageRefusedException.class).hasMessageContaining("interrupted");
         isFailing = false;
-        all.pass(Duration.ofSeconds(5));
+        cluster.pass(Duration.ofSeconds(5));
         assertThat(handled).containsOnly("early").hasSize(MessageSettings.SMALLEST_WINDOW);
     }
 
@@ -124,7 +124,7 @@ class PublishingTests {
      * Starts a thread that waits for capacity. The future completes with the refusal, or with null if the message was
      * accepted.
      */
-    private static Thread waiting(
+    private static Thread startBlockedPublisher(
             Instance instance, String payload, Duration atMost, CompletableFuture<Throwable> refused) {
         Thread thread = new Thread(() -> {
             try {
@@ -143,96 +143,96 @@ class PublishingTests {
     }
 
     @Test
-    void itsPublisherIsToldWhenAllHaveItAndWhenAllHaveHandledIt() {
-        Instance one = all.start("one");
-        Instance other = all.start("other", slow());
-        all.links.losing = (from, to, body) -> to.equals(other.self) && body.bytes()[0] == SyncWriter.PUBLISHED;
-        CompletableFuture<MessageId> delivered = one.publishUntil(Guarantee.DELIVERED, "topic", "text");
-        CompletableFuture<MessageId> whenHandled = one.publishUntil(Guarantee.HANDLED, "topic", "text");
-        assertThat(one.publishUntil(Guarantee.ACCEPTED, "topic", "text")).isCompleted();
-        all.settle();
+    void publisherIsNotifiedOfDeliveryAndHandling() {
+        Instance publisher = cluster.start("one");
+        Instance other = cluster.start("other", slow());
+        cluster.links.extraLoss = (from, to, body) -> to.equals(other.self) && body.bytes()[0] == SyncWriter.PUBLISHED;
+        CompletableFuture<MessageId> delivered = publisher.publishUntil(Guarantee.DELIVERED, "topic", "text");
+        CompletableFuture<MessageId> whenHandled = publisher.publishUntil(Guarantee.HANDLED, "topic", "text");
+        assertThat(publisher.publishUntil(Guarantee.ACCEPTED, "topic", "text")).isCompleted();
+        cluster.settle();
         assertThat(delivered).isNotDone();
-        all.links.losing = (from, to, body) -> false;
-        all.pass(Duration.ofSeconds(1));
-        assertThat(delivered).isCompletedWithValue(new MessageId(one.self, 1));
+        cluster.links.extraLoss = (from, to, body) -> false;
+        cluster.pass(Duration.ofSeconds(1));
+        assertThat(delivered).isCompletedWithValue(new MessageId(publisher.self, 1));
         assertThat(whenHandled).isNotDone();
         isFailing = false;
-        all.pass(Duration.ofSeconds(2));
-        assertThat(whenHandled).isCompletedWithValue(new MessageId(one.self, 2));
+        cluster.pass(Duration.ofSeconds(2));
+        assertThat(whenHandled).isCompletedWithValue(new MessageId(publisher.self, 2));
     }
 
     @ParameterizedTest
     @EnumSource(names = {"DELIVERED", "HANDLED"})
-    void itsPublisherIsToldWhoHasNotConfirmedInTime(Guarantee guarantee) {
-        Instance one = all.start("one");
-        Instance other = all.start("other", slow());
+    void confirmationTimeoutNamesTheLaggingInstance(Guarantee guarantee) {
+        Instance publisher = cluster.start("one");
+        Instance other = cluster.start("other", slow());
         if (guarantee == Guarantee.DELIVERED) {
-            all.links.losing = (from, to, body) -> to.equals(other.self) && body.bytes()[0] == SyncWriter.PUBLISHED;
+            cluster.links.extraLoss = (from, to, body) -> to.equals(other.self) && body.bytes()[0] == SyncWriter.PUBLISHED;
         }
-        CompletableFuture<MessageId> confirmed = one.synchronizer
+        CompletableFuture<MessageId> confirmed = publisher.synchronizer
                 .publish(
                         "topic",
                         "text",
                         PublishOptions.defaults().withGuarantee(guarantee).withConfirmWithin(Duration.ofSeconds(2)))
                 .toCompletableFuture();
-        all.pass(Duration.ofMillis(1_999));
+        cluster.pass(Duration.ofMillis(1_999));
         assertThat(confirmed).isNotDone();
-        all.pass(Duration.ofMillis(1));
+        cluster.pass(Duration.ofMillis(1));
         assertThatThrownBy(confirmed::join)
                 .cause()
                 .isInstanceOfSatisfying(
                         NotConfirmedException.class,
-                        late -> assertThat(late.message()).isEqualTo(new MessageId(one.self, 1)))
+                        late -> assertThat(late.message()).isEqualTo(new MessageId(publisher.self, 1)))
                 .hasMessageContaining(other.self.toString());
         // The message is still delivered to the instances that have not confirmed it.
-        all.links.losing = (from, to, body) -> false;
+        cluster.links.extraLoss = (from, to, body) -> false;
         isFailing = false;
-        all.pass(Duration.ofSeconds(2));
+        cluster.pass(Duration.ofSeconds(2));
         assertThat(handled).containsExactly("text");
     }
 
     @Test
-    void whatIsNotConfirmedFailsWhenTheProcessGoes() {
-        Instance one = all.start("one");
-        all.start("other", slow());
-        CompletableFuture<MessageId> confirmed = one.publishUntil(Guarantee.HANDLED, "topic", "text");
-        one.synchronizer.close();
-        all.settle();
+    void pendingConfirmationFailsOnClose() {
+        Instance publisher = cluster.start("one");
+        cluster.start("other", slow());
+        CompletableFuture<MessageId> confirmed = publisher.publishUntil(Guarantee.HANDLED, "topic", "text");
+        publisher.synchronizer.close();
+        cluster.settle();
         assertThatThrownBy(confirmed::join)
                 .hasCauseInstanceOf(NotConfirmedException.class)
                 .hasMessageContaining("shutting down");
-        assertThat(one.news).contains("left early");
+        assertThat(publisher.events).contains("left early");
     }
 
     @Test
-    void whatIsPublishedBeforeAProcessTakesPartIsSentWhenItDoes() {
-        Instance one = all.create("one", builder -> builder);
+    void messagePublishedBeforeJoiningIsSentAfterwards() {
+        Instance publisher = cluster.create("one", builder -> builder);
         isFailing = false;
-        one.subscribe(slow());
-        CompletableFuture<MessageId> early = one.synchronizer
+        publisher.subscribe(slow());
+        CompletableFuture<MessageId> early = publisher.synchronizer
                 .publish("topic", "early", PublishOptions.defaults().withGuarantee(Guarantee.HANDLED))
                 .toCompletableFuture();
         assertThat(early).isNotDone();
 
-        one.start();
-        all.awaitPart();
+        publisher.start();
+        cluster.awaitJoin();
 
         assertThat(handled).containsExactly("early");
-        assertThat(early).isCompletedWithValue(new MessageId(one.self, 1));
+        assertThat(early).isCompletedWithValue(new MessageId(publisher.self, 1));
     }
 
     @Test
-    void whoStartsALittleLaterIsGivenAllFromTheBeginning() {
+    void slightlyLateInstanceReceivesAllMessages() {
         isFailing = false;
-        Instance one = all.create("one", builder -> builder);
-        one.end.list("other");
-        one.start();
-        all.awaitPart();
-        one.publish("topic", "first");
-        all.pass(Duration.ofSeconds(10));
-        one.publish("topic", "second");
+        Instance publisher = cluster.create("one", builder -> builder);
+        publisher.end.list("other");
+        publisher.start();
+        cluster.awaitJoin();
+        publisher.publish("topic", "first");
+        cluster.pass(Duration.ofSeconds(10));
+        publisher.publish("topic", "second");
 
-        all.start("other", slow());
+        cluster.start("other", slow());
 
         assertThat(handled).containsExactly("first", "second");
     }
@@ -240,33 +240,33 @@ class PublishingTests {
     /** Messages are retained for the frozen instance as long as they fit into the reserve. */
     @ParameterizedTest
     @ValueSource(ints = {20, 200})
-    void oneThatStandsStillHoldsUpOthersForASecondAtMost(int messages) {
-        all.settings = MessageSettings.defaults().withWindow(MessageSettings.SMALLEST_WINDOW);
+    void frozenInstanceDelaysOthersForAtMostASecond(int messages) {
+        cluster.settings = MessageSettings.defaults().withWindow(MessageSettings.SMALLEST_WINDOW);
         isFailing = false;
-        Instance one = all.start("one");
-        Instance still = all.start("still", slow());
-        all.links.losing = (from, to, body) -> from.equals(still.self) || to.equals(still.self);
+        Instance publisher = cluster.start("one");
+        Instance frozen = cluster.start("still", slow());
+        cluster.links.extraLoss = (from, to, body) -> from.equals(frozen.self) || to.equals(frozen.self);
         for (int i = 0; i < messages; i++) {
-            long since = all.time.now().nanos();
-            while (!one.synchronizer.tryPublish("topic", "text " + i)) {
-                assertThat(all.time.now().nanos() - since).isLessThan(1_250_000_000L);
-                all.pass(Duration.ofMillis(10));
+            long since = cluster.time.now().nanos();
+            while (!publisher.synchronizer.tryPublish("topic", "text " + i)) {
+                assertThat(cluster.time.now().nanos() - since).isLessThan(1_250_000_000L);
+                cluster.pass(Duration.ofMillis(10));
             }
         }
-        all.links.losing = (from, to, body) -> false;
-        all.pass(Duration.ofSeconds(10));
-        one.publish("topic", "last");
-        all.settle();
+        cluster.links.extraLoss = (from, to, body) -> false;
+        cluster.pass(Duration.ofSeconds(10));
+        publisher.publish("topic", "last");
+        cluster.settle();
 
         assertThat(handled).endsWith("last");
         assertThat(handled.size() == messages + 1).isEqualTo(messages == 20);
-        assertThat(still.news.toString().contains("skipped")).isEqualTo(messages == 200);
+        assertThat(frozen.events.toString().contains("skipped")).isEqualTo(messages == 200);
     }
 
     @Test
     void handlersDoNotWaitForEachOther() {
         assertThat(refusalsOfHandlers()).isEmpty();
-        assertThat(Mutant.of(PublishWindow.class, "MessageSettings.RESERVE * (long)", "")
+        assertThat(Mutant.of(PublishWindow.class, "MessageSettings.RESERVE_FACTOR * (long)", "")
                         .run(PublishingTests::refusalsOfHandlers))
                 .isNotEmpty();
     }
@@ -276,24 +276,24 @@ class PublishingTests {
      * those messages.
      */
     private static List<DeadLetter> refusalsOfHandlers() {
-        Instances all = new Instances();
-        all.settings = MessageSettings.defaults().withWindow(MessageSettings.SMALLEST_WINDOW);
+        Instances cluster = new Instances();
+        cluster.settings = MessageSettings.defaults().withWindow(MessageSettings.SMALLEST_WINDOW);
         List<Instance> instances = new ArrayList<>();
         for (String node : List.of("one", "two", "three")) {
-            Instance instance = all.create(node, builder -> builder);
+            Instance instance = cluster.create(node, builder -> builder);
             instance.subscribe(
                     Subscriber.of("placed", String.class, message -> instance.publish("reserved", message.payload())));
             instance.subscribe(Subscriber.of("reserved", String.class, message -> {}));
             instance.start();
             instances.add(instance);
         }
-        all.awaitPart();
+        cluster.awaitJoin();
         for (Instance instance : instances) {
-            for (int each = 0; each < MessageSettings.SMALLEST_WINDOW; each++) {
+            for (int item = 0; item < MessageSettings.SMALLEST_WINDOW; item++) {
                 instance.publish("placed", "order");
             }
         }
-        all.pass(Duration.ofMinutes(1));
-        return instances.stream().flatMap(each -> each.deadLetters.stream()).toList();
+        cluster.pass(Duration.ofMinutes(1));
+        return instances.stream().flatMap(item -> item.deadLetters.stream()).toList();
     }
 }

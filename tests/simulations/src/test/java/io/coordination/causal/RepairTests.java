@@ -19,84 +19,84 @@ class RepairTests {
 
     private static final int LARGE = 30_000;
 
-    private final Instances all = new Instances();
+    private final Instances cluster = new Instances();
 
     @Test
-    void aMessageOfAProcessThatHasDiedComesFromAnother() {
-        Instance sender = all.start("sender");
-        all.start("other");
+    void messageOfACrashedSenderIsRepairedByAnother() {
+        Instance sender = cluster.start("sender");
+        cluster.start("other");
         List<String> handled = new ArrayList<>();
-        Instance receiver = all.start("receiver", reader(handled));
+        Instance receiver = cluster.start("receiver", reader(handled));
         losePublished(sender, receiver);
         sender.publish("topic", "last words");
-        all.pass(Duration.ofMillis(2));
+        cluster.pass(Duration.ofMillis(2));
         sender.crash();
-        all.settle();
+        cluster.settle();
         assertThat(handled).containsExactly("last words");
     }
 
     @Test
-    void theNewestIsKeptForOthersWhenThereIsNoRoomForAll() {
-        all.settings = MessageSettings.defaults()
+    void newestMessageIsRetainedWhenCapacityIsLimited() {
+        cluster.settings = MessageSettings.defaults()
                 .withUnhandledBytes(MessageSettings.LARGEST_PAYLOAD)
                 .withPatience(Duration.ofSeconds(2));
-        Instance sender = all.start("sender");
-        Instance other = all.start("other");
+        Instance sender = cluster.start("sender");
+        Instance other = cluster.start("other");
         List<String> handled = new ArrayList<>();
-        Instance receiver = all.start("receiver", reader(handled));
+        Instance receiver = cluster.start("receiver", reader(handled));
         // The other instance does not learn that the first message can be discarded.
-        all.links.losing = (from, to, body) -> to.equals(other.self) && body.bytes()[0] == SyncWriter.DIGEST;
+        cluster.links.extraLoss = (from, to, body) -> to.equals(other.self) && body.bytes()[0] == SyncWriter.DIGEST;
         sender.publish("topic", "first" + " ".repeat(LARGE));
-        all.settle();
+        cluster.settle();
         losePublished(sender, receiver);
         sender.publish("topic", "second" + " ".repeat(LARGE));
-        all.pass(Duration.ofMillis(2));
+        cluster.pass(Duration.ofMillis(2));
         sender.crash();
-        all.settle();
+        cluster.settle();
         assertThat(handled).extracting(String::trim).containsExactly("first", "second");
     }
 
     @Test
-    void nobodyIsForgottenBecauseOfAnOldMessageThatComesLate() throws MalformedMessageException {
-        Instance sender = all.start("sender");
+    void lateStaleDigestDoesNotDropAnInstance() throws MalformedMessageException {
+        Instance sender = cluster.start("sender");
         List<Body> early = new ArrayList<>();
-        all.links.losing = (from, to, body) -> {
+        cluster.links.extraLoss = (from, to, body) -> {
             if (from.nodeId().equals("receiver") && body.bytes()[0] == SyncWriter.DIGEST) {
                 early.add(body);
             }
             return false;
         };
-        Instance receiver = all.start("receiver", reader(new ArrayList<>()));
-        sender.end.hand(receiver.self, early.get(0));
+        Instance receiver = cluster.start("receiver", reader(new ArrayList<>()));
+        sender.end.inject(receiver.self, early.get(0));
         losePublished(sender, receiver);
         CompletionStage<MessageId> handled = sender.synchronizer.publish(
                 "topic", "important", PublishOptions.defaults().withGuarantee(Guarantee.HANDLED));
-        all.pass(Duration.ofMillis(5));
+        cluster.pass(Duration.ofMillis(5));
         assertThat(handled.toCompletableFuture()).isNotDone();
-        all.links.losing = (from, to, body) -> false;
-        all.pass(Duration.ofSeconds(2));
+        cluster.links.extraLoss = (from, to, body) -> false;
+        cluster.pass(Duration.ofSeconds(2));
         assertThat(handled.toCompletableFuture()).isCompleted();
     }
 
     @Test
-    void whatItsSenderHasForgottenComesFromWhoeverLetSomebodyBegin() {
-        all.start("donor");
-        Instance sender = all.start("sender");
+    void donorRepairsAMessageThatItsSenderDiscarded() {
+        cluster.start("donor");
+        Instance sender = cluster.start("sender");
         // The sender does not learn that the receiver has joined.
-        all.links.losing = (from, to, body) -> to.equals(sender.self) && saysThatItTakesPart(from, body);
+        cluster.links.extraLoss = (from, to, body) -> to.equals(sender.self) && reportsJoined(from, body);
         List<String> handled = new ArrayList<>();
-        Instance receiver = all.start("receiver", reader(handled));
+        Instance receiver = cluster.start("receiver", reader(handled));
         sender.publish("topic", "first");
-        all.settle();
+        cluster.settle();
         assertThat(handled).isEmpty();
-        all.links.losing = (from, to, body) -> false;
+        cluster.links.extraLoss = (from, to, body) -> false;
         sender.publish("topic", "second");
-        all.pass(Duration.ofSeconds(2));
+        cluster.pass(Duration.ofSeconds(2));
         assertThat(handled).containsExactly("first", "second");
-        assertThat(receiver.news).isEmpty();
+        assertThat(receiver.events).isEmpty();
     }
 
-    private static boolean saysThatItTakesPart(ProcessId from, Body body) {
+    private static boolean reportsJoined(ProcessId from, Body body) {
         try {
             return from.nodeId().equals("receiver")
                     && SyncReader.read(from, body) instanceof Digest digest
@@ -107,7 +107,7 @@ class RepairTests {
     }
 
     private void losePublished(Instance from, Instance to) {
-        all.links.losing = (sender, receiver, body) ->
+        cluster.links.extraLoss = (sender, receiver, body) ->
                 sender.equals(from.self) && receiver.equals(to.self) && body.bytes()[0] == SyncWriter.PUBLISHED;
     }
 

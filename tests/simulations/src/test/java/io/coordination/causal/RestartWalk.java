@@ -22,7 +22,7 @@ final class RestartWalk {
 
     private static final String TOPIC = "orders";
     private static final int ROUNDS = 6;
-    private static final Duration PATIENCE = Duration.ofSeconds(8);
+    private static final Duration TIMEOUT = Duration.ofSeconds(8);
     private static final long MILLIS = 1_000_000;
 
     /** The maximum delay between the connection attempts of a worker without links. */
@@ -39,24 +39,24 @@ final class RestartWalk {
         BOTH
     }
 
-    private record Running(Instance instance, Set<String> handled) {}
+    private record RunningInstance(Instance instance, Set<String> handled) {}
 
     final Map<String, Long> counts = new TreeMap<>();
 
     private final long seed;
     private final SplittableRandom random;
-    private final Instances all = new Instances();
+    private final Instances cluster = new Instances();
     private final List<String> nodes = new ArrayList<>();
     private final List<String> voters;
     private final boolean haveInboxes;
-    private final Map<String, Running> running = new TreeMap<>();
+    private final Map<String, RunningInstance> running = new TreeMap<>();
     private int published;
 
     RestartWalk(long seed) {
         this.seed = seed;
         random = new SplittableRandom(seed);
-        all.settings = MessageSettings.defaults().withPatience(PATIENCE);
-        all.links.knowWhenAlone = true;
+        cluster.settings = MessageSettings.defaults().withPatience(TIMEOUT);
+        cluster.links.reportsAlone = true;
         voters =
                 IntStream.range(0, 1 + random.nextInt(3)).mapToObj(i -> "v" + i).toList();
         nodes.addAll(voters);
@@ -65,9 +65,9 @@ final class RestartWalk {
     }
 
     void run() {
-        List<String> cold = new ArrayList<>(nodes);
-        while (!cold.isEmpty()) {
-            start(cold.remove(random.nextInt(cold.size())));
+        List<String> unstarted = new ArrayList<>(nodes);
+        while (!unstarted.isEmpty()) {
+            start(unstarted.remove(random.nextInt(unstarted.size())));
         }
         expectEverywhere(publishFromAll());
         for (int round = 0; round < ROUNDS; round++) {
@@ -78,37 +78,37 @@ final class RestartWalk {
     private void restart(String node) {
         boolean areConnected = !voters.equals(List.of(node));
         stop(node);
-        List<String> meanwhile = publishFromAll();
+        List<String> publishedWhileDown = publishFromAll();
         if (areConnected) {
             confirm(Guarantee.DELIVERED);
             confirm(Guarantee.HANDLED);
         }
         boolean isLate = areConnected && random.nextInt(4) == 0;
-        all.pass(isLate ? PATIENCE.multipliedBy(2) : Duration.ofMillis(random.nextInt(1_500)));
-        List<Running> others = List.copyOf(running.values());
+        cluster.pass(isLate ? TIMEOUT.multipliedBy(2) : Duration.ofMillis(random.nextInt(1_500)));
+        List<RunningInstance> others = List.copyOf(running.values());
         start(node);
         expectEverywhere(publishFromAll());
-        (haveInboxes && !isLate ? running.values() : others).forEach(each -> expect(each, meanwhile));
+        (haveInboxes && !isLate ? running.values() : others).forEach(member -> expect(member, publishedWhileDown));
         counts.merge(haveInboxes ? "restarts with an inbox" : "restarts", 1L, Long::sum);
     }
 
     /** Starts an instance and returns at the point where application startup would complete. */
     private void start(String node) {
         for (String other : running.keySet()) {
-            all.links.cut(node, other);
-            Object unused = all.time.at(
-                    all.time.now().nanos() + random.nextInt(LINK_MILLIS) * MILLIS, () -> all.links.mend(node, other));
+            cluster.links.cut(node, other);
+            Object unused = cluster.time.at(
+                    cluster.time.now().nanos() + random.nextInt(LINK_MILLIS) * MILLIS, () -> cluster.links.restore(node, other));
         }
         UnaryOperator<SynchronizerBuilder> slow = builder -> builder.workers(
-                task -> all.time.at(all.time.now().nanos() + random.nextInt(HANDLER_MILLIS) * MILLIS, task));
-        Instance instance = voters.contains(node) ? all.create(node, slow) : all.createWorker(node, slow);
+                task -> cluster.time.at(cluster.time.now().nanos() + random.nextInt(HANDLER_MILLIS) * MILLIS, task));
+        Instance instance = voters.contains(node) ? cluster.create(node, slow) : cluster.createWorker(node, slow);
         voters.stream().filter(voter -> !voter.equals(node)).forEach(instance.end::list);
         Set<String> handled = new HashSet<>();
         instance.subscribe(Subscriber.of(TOPIC, String.class, message -> handled.add(message.payload())));
         if (haveInboxes) {
             instance.subscribe(Instances.withInbox());
         }
-        running.put(node, new Running(instance, handled));
+        running.put(node, new RunningInstance(instance, handled));
         instance.start();
         await(
                 instance.self + " is blocked during startup",
@@ -119,32 +119,32 @@ final class RestartWalk {
     private void stop(String node) {
         Instance instance = running.remove(node).instance;
         Signal signal = Signal.values()[random.nextInt(Signal.values().length)];
-        all.links.losing = (from, to, body) -> signal == Signal.END_OF_LINK && body.bytes()[0] == StopNotice.STOPPED;
+        cluster.links.extraLoss = (from, to, body) -> signal == Signal.END_OF_LINK && body.bytes()[0] == StopNotice.STOPPED;
         instance.synchronizer.close();
-        all.pass(Duration.ofMillis(2));
+        cluster.pass(Duration.ofMillis(2));
         if (signal == Signal.MESSAGE) {
             instance.crash();
         } else {
-            all.links.shutDown(instance.end);
+            cluster.links.shutDown(instance.end);
         }
     }
 
     private List<String> publishFromAll() {
         List<String> messages = new ArrayList<>();
-        for (Running each : running.values()) {
-            messages.add("message " + ++published + " of " + each.instance.self);
-            each.instance.publish(TOPIC, messages.get(messages.size() - 1));
+        for (RunningInstance member : running.values()) {
+            messages.add("message " + ++published + " of " + member.instance.self);
+            member.instance.publish(TOPIC, messages.get(messages.size() - 1));
         }
         return messages;
     }
 
     private void confirm(Guarantee guarantee) {
-        List<Running> present = List.copyOf(running.values());
+        List<RunningInstance> present = List.copyOf(running.values());
         Instance publisher = present.get(random.nextInt(present.size())).instance;
         String message = "message " + ++published + " of " + publisher.self;
         CompletableFuture<MessageId> confirmed = publisher.publishUntil(guarantee, TOPIC, message);
         await(publisher.self + " waits for a stopped process", 800, confirmed::isDone);
-        if (guarantee == Guarantee.HANDLED && !present.stream().allMatch(each -> each.handled.contains(message))) {
+        if (guarantee == Guarantee.HANDLED && !present.stream().allMatch(member -> member.handled.contains(message))) {
             throw violation(message + " is confirmed too early");
         }
         counts.merge("confirmations", 1L, Long::sum);
@@ -155,30 +155,30 @@ final class RestartWalk {
             if (waited > millis) {
                 throw violation(problem);
             }
-            all.pass(Duration.ofMillis(5));
+            cluster.pass(Duration.ofMillis(5));
         }
     }
 
     private void expectEverywhere(List<String> messages) {
-        all.pass(Duration.ofSeconds(3));
-        running.values().forEach(each -> expect(each, messages));
+        cluster.pass(Duration.ofSeconds(3));
+        running.values().forEach(member -> expect(member, messages));
     }
 
-    private void expect(Running process, List<String> messages) {
+    private void expect(RunningInstance process, List<String> messages) {
         for (String message : messages) {
             if (!process.handled.contains(message)) {
                 throw violation(process.instance.self + " misses " + message);
             }
         }
-        for (String news : process.instance.news) {
-            if (!news.endsWith("GOODBYE") && !news.endsWith("REPLACED")) {
-                throw violation(process.instance.self + " reports " + news);
+        for (String event : process.instance.events) {
+            if (!event.endsWith("GOODBYE") && !event.endsWith("REPLACED")) {
+                throw violation(process.instance.self + " reports " + event);
             }
         }
     }
 
     private AssertionError violation(String problem) {
         return new AssertionError("Seed " + seed + ": " + problem + "\n" + nodes + ", inboxes: " + haveInboxes + ", at "
-                + all.time.now().nanos() / MILLIS + " ms");
+                + cluster.time.now().nanos() / MILLIS + " ms");
     }
 }

@@ -18,26 +18,26 @@ class RestartWalkTests {
     private static final String MISSES = ".* misses .*|.* reports skipped .*";
 
     @Test
-    void normalRestartsLoseNothingAndDelayNoPublisher() {
+    void gracefulRestartsLoseNothingAndDelayNoPublisher() {
         long first = Long.getLong("walk.seed", 0);
         long seeds = Long.getLong("walk.seed") != null ? 1 : Long.getLong("walk.seeds", SEEDS);
         Map<String, Long> counts = new TreeMap<>();
         for (long seed = first; seed < first + seeds; seed++) {
             RestartWalk walk = new RestartWalk(seed);
             walk.run();
-            walk.counts.forEach((what, count) -> counts.merge(what, count, Long::sum));
+            walk.counts.forEach((event, count) -> counts.merge(event, count, Long::sum));
         }
         if (seeds > 1) {
             assertThat(counts)
                     .hasSize(3)
-                    .allSatisfy((what, count) -> assertThat(count).isGreaterThan(seeds));
+                    .allSatisfy((event, count) -> assertThat(count).isGreaterThan(seeds));
         }
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutations")
-    void aWeakenedRuleIsNoticed(Mutation mutation) {
-        mutation.assertNoticedWithin(SEEDS, seed -> new RestartWalk(seed).run());
+    void weakenedRuleIsDetected(Mutation mutation) {
+        mutation.assertDetectedWithin(SEEDS, seed -> new RestartWalk(seed).run());
     }
 
     static Stream<Mutation> mutations() {
@@ -45,7 +45,7 @@ class RestartWalkTests {
                 new Mutation(
                         "publishers wait for a stopped process",
                         WAITS,
-                        Mutant.of(RemoteProcess.class, "counts() && !isStopped", "counts()")),
+                        Mutant.of(RemoteProcess.class, "isTracked() && !isStopped", "isTracked()")),
                 new Mutation(
                         "a voter reports deliveries for a stopped worker",
                         WAITS,
@@ -61,7 +61,7 @@ class RestartWalkTests {
                 new Mutation(
                         "a process with an inbox stops without a notice",
                         WAITS + "|.* SILENT",
-                        Mutant.of(PeerSynchronizer.class, "broadcast.sayStopped();", "")),
+                        Mutant.of(PeerSynchronizer.class, "broadcast.announceStop();", "")),
                 new Mutation(
                         "the reason for closing a link is ignored",
                         WAITS + "|.* SILENT",
@@ -69,7 +69,7 @@ class RestartWalkTests {
                 new Mutation(
                         "no messages are retained for a stopped process",
                         MISSES,
-                        Mutant.of(PeerSynchronizer.class, "broadcast.sayStopped();", "broadcast.sayGoodbye();")),
+                        Mutant.of(PeerSynchronizer.class, "broadcast.announceStop();", "broadcast.announceLeave();")),
                 new Mutation(
                         "a stopped process counts as unresponsive",
                         ".* SILENT",
@@ -77,7 +77,7 @@ class RestartWalkTests {
                 new Mutation(
                         "workers retain no messages for each other when their last voter leaves",
                         MISSES,
-                        Mutant.of(Broadcast.class, "awaited.left(from, digest, now);", "")),
+                        Mutant.of(Broadcast.class, "awaited.onLeave(from, digest, now);", "")),
                 new Mutation(
                         "a starting voter retains no messages for workers that dial later",
                         MISSES,

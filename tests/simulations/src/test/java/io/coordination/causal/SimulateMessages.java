@@ -14,33 +14,33 @@ public final class SimulateMessages {
     private SimulateMessages() {}
 
     public static void main(String[] arguments) {
-        List<String> given = Arrays.asList(arguments);
-        long seeds = number(given, "--seeds", 10_000);
-        long first = number(given, "--seed", 0);
-        if (given.contains("--mutations")) {
+        List<String> options = Arrays.asList(arguments);
+        long seeds = number(options, "--seeds", 10_000);
+        long first = number(options, "--seed", 0);
+        if (options.contains("--mutations")) {
             CausalMutations.all()
                     .forEach(mutation -> System.out.println(mutation.mutant().run(() -> row(mutation, first, seeds))));
             return;
         }
         Map<String, Long> counts = new TreeMap<>();
         int failed = 0;
-        long begun = System.nanoTime();
+        long start = System.nanoTime();
         for (long seed = first; seed < first + seeds; seed++) {
             CausalWalk walk = new CausalWalk(seed);
             try {
                 walk.run(CausalWalk.STEPS);
             } catch (AssertionError violation) {
                 // Print the full trace of the first violation, and only the first line of later ones.
-                String what = String.valueOf(violation.getMessage());
+                String text = String.valueOf(violation.getMessage());
                 System.out.println(
-                        failed++ == 0 ? what : what.lines().findFirst().orElse(what));
+                        failed++ == 0 ? text : text.lines().findFirst().orElse(text));
             }
-            if (given.contains("--each")) {
-                System.out.printf("seed %d after %.1f s: %s%n", seed, (System.nanoTime() - begun) / 1e9, walk.counts);
+            if (options.contains("--each")) {
+                System.out.printf("seed %d after %.1f s: %s%n", seed, (System.nanoTime() - start) / 1e9, walk.counts);
             }
-            walk.counts.forEach((what, count) -> counts.merge(what, count, Long::sum));
+            walk.counts.forEach((text, count) -> counts.merge(text, count, Long::sum));
         }
-        double seconds = (System.nanoTime() - begun) / 1e9;
+        double seconds = (System.nanoTime() - start) / 1e9;
         System.out.printf("%,d walks in %,.0f s, %d failed: %s%n", seeds, seconds, failed, counts);
         System.exit(failed == 0 ? 0 : 1);
     }
@@ -49,13 +49,13 @@ public final class SimulateMessages {
     private static String row(Mutation mutation, long first, long seeds) {
         List<Long> walks = new ArrayList<>();
         List<String> found = new ArrayList<>();
-        long begun = first;
+        long start = first;
         for (long seed = first; seed < first + seeds && walks.size() < 5; seed++) {
             String violation = violation(seed);
             if (violation != null) {
-                walks.add(seed - begun + 1);
+                walks.add(seed - start + 1);
                 found.add(violation);
-                begun = seed + 1;
+                start = seed + 1;
             }
         }
         return "| " + mutation + " | " + walks + " |\n    " + String.join("\n    ", found);
@@ -68,13 +68,13 @@ public final class SimulateMessages {
             return null;
         } catch (AssertionError violation) {
             return String.valueOf(violation.getMessage()).lines().findFirst().orElse("");
-        } catch (RuntimeException broken) {
-            return broken.toString();
+        } catch (RuntimeException failure) {
+            return failure.toString();
         }
     }
 
-    private static long number(List<String> given, String name, long otherwise) {
-        int place = given.indexOf(name);
-        return place < 0 ? otherwise : Long.parseLong(given.get(place + 1).replace("_", ""));
+    private static long number(List<String> options, String name, long defaultValue) {
+        int index = options.indexOf(name);
+        return index < 0 ? defaultValue : Long.parseLong(options.get(index + 1).replace("_", ""));
     }
 }

@@ -16,12 +16,12 @@ import org.junit.jupiter.api.Test;
  */
 class StateTransferTests {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-    private final Instances all = new Instances();
+    private final Instances cluster = new Instances();
 
     StateTransferTests() {
-        all.settings = MessageSettings.defaults().withPatience(PATIENCE);
+        cluster.settings = MessageSettings.defaults().withPatience(TIMEOUT);
     }
 
     /** Stores every payload in order, and transfers all of them as its state. */
@@ -38,13 +38,13 @@ class StateTransferTests {
 
         @Override
         public String snapshot() {
-            fail();
+            failIfBroken();
             return String.join(",", payloads);
         }
 
         @Override
         public void restore(String state) {
-            fail();
+            failIfBroken();
             restored++;
             List<String> merged = state.lines()
                     .flatMap(line -> List.of(line.split(",")).stream())
@@ -54,7 +54,7 @@ class StateTransferTests {
             payloads.addAll(merged);
         }
 
-        private void fail() {
+        private void failIfBroken() {
             if (isBroken) {
                 throw new AssertionError("on purpose");
             }
@@ -62,64 +62,64 @@ class StateTransferTests {
     }
 
     @Test
-    void whoStartsLateTakesOverAndGoesOn() {
+    void lateInstanceRestoresStateAndContinues() {
         Board early = new Board();
-        Instance one = all.start("one", early.subscriber());
+        Instance one = cluster.start("one", early.subscriber());
         one.publish("topic", "a");
         one.publish("topic", "b");
-        all.settle();
+        cluster.settle();
         Board late = new Board();
-        all.start("two", late.subscriber());
+        cluster.start("two", late.subscriber());
         one.publish("topic", "c");
-        all.settle();
+        cluster.settle();
         assertThat(late.restored).isEqualTo(1);
         assertThat(late.payloads).containsExactly("a", "b", "c");
         assertThat(early.payloads).containsExactly("a", "b", "c");
     }
 
     @Test
-    void aSubscriberThatCannotHandOverOrTakeOverHoldsUpNobody() {
+    void failingStateTransferBlocksNoInstance() {
         Board early = new Board();
-        Instance one = all.start("one", early.subscriber());
+        Instance one = cluster.start("one", early.subscriber());
         one.publish("topic", "a");
-        all.settle();
+        cluster.settle();
         early.isBroken = true;
         Board second = new Board();
-        all.start("two", second.subscriber());
+        cluster.start("two", second.subscriber());
         early.isBroken = false;
         Board third = new Board();
         third.isBroken = true;
-        all.start("three", third.subscriber());
+        cluster.start("three", third.subscriber());
         one.publish("topic", "b");
-        all.settle();
+        cluster.settle();
         assertThat(second.payloads).containsExactly("b");
         assertThat(third.payloads).containsExactly("b");
     }
 
     @Test
-    void whoWasAwayForTooLongTakesOverWhatItMissedAndIsToldSo() {
-        Board here = new Board();
-        Board there = new Board();
-        Instance one = all.start("one", here.subscriber());
-        Instance two = all.start("two", there.subscriber());
+    void longPartitionEndsWithStateTransferAndNotice() {
+        Board firstBoard = new Board();
+        Board secondBoard = new Board();
+        Instance one = cluster.start("one", firstBoard.subscriber());
+        Instance two = cluster.start("two", secondBoard.subscriber());
         one.publish("topic", "a");
-        all.settle();
-        all.links.cut("one", "two");
+        cluster.settle();
+        cluster.links.cut("one", "two");
         one.publish("topic", "b");
         one.publish("topic", "c");
-        all.pass(PATIENCE.multipliedBy(2));
-        assertThat(one.news).containsExactly(two.self + " left: SILENT");
-        all.links.mend("one", "two");
-        all.pass(Duration.ofSeconds(2));
+        cluster.pass(TIMEOUT.multipliedBy(2));
+        assertThat(one.events).containsExactly(two.self + " left: SILENT");
+        cluster.links.restore("one", "two");
+        cluster.pass(Duration.ofSeconds(2));
         one.publish("topic", "d");
-        all.settle();
-        assertThat(two.news).contains("skipped 2 to 3 of " + one.self);
-        assertThat(there.payloads).containsExactly("a", "b", "c", "d");
+        cluster.settle();
+        assertThat(two.events).contains("skipped 2 to 3 of " + one.self);
+        assertThat(secondBoard.payloads).containsExactly("a", "b", "c", "d");
     }
 
     @Test
-    void aSubscriberThatTakesOverHasToBeThereAtTheStart() {
-        Instance one = all.start("one");
+    void stateTransferRequiresSubscribingBeforeStart() {
+        Instance one = cluster.start("one");
         assertThatThrownBy(() -> one.subscribe(new Board().subscriber()))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("\"topic\"")

@@ -20,38 +20,38 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests graceful stops in situations that {@link RestartWalk} does not cover. */
 class StoppingTests {
 
-    private final Instances all = new Instances();
+    private final Instances cluster = new Instances();
 
     private void stop(Instance instance) {
         instance.synchronizer.close();
-        all.pass(Duration.ofMillis(2));
-        all.links.shutDown(instance.end);
+        cluster.pass(Duration.ofMillis(2));
+        cluster.links.shutDown(instance.end);
     }
 
     @Test
-    void aPublisherDoesNotWaitForAStoppedInstanceWhenItCloses() {
-        Instance publisher = all.start("publisher");
-        stop(all.start("stopped", Instances.withInbox()));
+    void closingPublisherDoesNotWaitForAStoppedInstance() {
+        Instance publisher = cluster.start("publisher");
+        stop(cluster.start("stopped", Instances.withInbox()));
         publisher.publish("topic", "text");
         publisher.synchronizer.close();
-        assertThat(publisher.news).isEmpty();
+        assertThat(publisher.events).isEmpty();
     }
 
     @Test
-    void aKilledInstanceIsStillReported() {
-        Instance closing = all.start("closing");
-        Instance staying = all.start("staying");
-        all.start("killed", Instances.withInbox()).crash();
+    void killedInstanceIsStillReported() {
+        Instance closing = cluster.start("closing");
+        Instance staying = cluster.start("staying");
+        cluster.start("killed", Instances.withInbox()).crash();
         closing.publish("topic", "text");
-        all.settle();
+        cluster.settle();
         closing.synchronizer.close();
-        all.pass(all.settings.patience().plusSeconds(2));
-        assertThat(closing.news).containsExactly("left early");
-        assertThat(staying.news).contains("killed/1 left: SILENT");
+        cluster.pass(cluster.settings.patience().plusSeconds(2));
+        assertThat(closing.events).containsExactly("left early");
+        assertThat(staying.events).contains("killed/1 left: SILENT");
     }
 
     @Test
-    void aDeliveryIsReportedAlthoughTheHandlersHaveStopped() {
+    void deliveryIsReportedAfterHandlersHaveStopped() {
         assertThat(undeliveredAtAFinishingInstance()).isZero();
         assertThat(Mutant.of(Deliveries.class, "digests.sendSoon(now);", "")
                         .run(StoppingTests::undeliveredAtAFinishingInstance))
@@ -59,12 +59,12 @@ class StoppingTests {
     }
 
     private static long undeliveredAtAFinishingInstance() {
-        Instances all = new Instances();
-        Instance publisher = all.start("publisher");
-        Instance finishing = all.start("finishing", Subscriber.of("topic", String.class, message -> {}));
+        Instances cluster = new Instances();
+        Instance publisher = cluster.start("publisher");
+        Instance finishing = cluster.start("finishing", Subscriber.of("topic", String.class, message -> {}));
         Object unused = finishing.synchronizer.finish();
         publisher.publish("topic", "text");
-        all.settle();
+        cluster.settle();
         return publisher.synchronizer.status().members().stream()
                 .mapToLong(MemberProgress::undelivered)
                 .sum();
@@ -76,42 +76,42 @@ class StoppingTests {
      */
     @ParameterizedTest
     @CsvSource({"old,1", "old,30000", "new,1", "new,30000"})
-    void messagesForAStoppedInstanceNeverTakeThePublishersRoom(String node, int bytes) {
-        all.settings = MessageSettings.defaults().withWindow(8).withUnhandledBytes(500_000);
-        Instance old = all.start("old");
-        stop(all.start("stopped", Instances.withInbox()));
-        Instance publisher = node.equals("old") ? old : all.start(node);
+    void messagesForAStoppedInstanceDoNotBlockPublishers(String node, int bytes) {
+        cluster.settings = MessageSettings.defaults().withWindow(8).withUnhandledBytes(500_000);
+        Instance old = cluster.start("old");
+        stop(cluster.start("stopped", Instances.withInbox()));
+        Instance publisher = node.equals("old") ? old : cluster.start(node);
         for (int i = 0; i < 80; i++) {
             assertThat(publisher.synchronizer.tryPublish("topic", "x".repeat(bytes)))
                     .as("message %d", i)
                     .isTrue();
-            all.pass(Duration.ofMillis(250));
+            cluster.pass(Duration.ofMillis(250));
         }
-        assertThat(old.news).containsExactly("stopped/1 left: GOODBYE");
+        assertThat(old.events).containsExactly("stopped/1 left: GOODBYE");
     }
 
     @Test
-    void anInstanceThatStartsAfterTheStopGetsItsConfirmations() {
-        all.start("old");
-        stop(all.start("stopped", Instances.withInbox()));
-        CompletableFuture<MessageId> handled = all.start("new").publishUntil(Guarantee.HANDLED, "topic", "text");
-        all.settle();
+    void instanceStartedAfterTheStopGetsConfirmations() {
+        cluster.start("old");
+        stop(cluster.start("stopped", Instances.withInbox()));
+        CompletableFuture<MessageId> handled = cluster.start("new").publishUntil(Guarantee.HANDLED, "topic", "text");
+        cluster.settle();
         assertThat(handled).isCompleted();
     }
 
     @Test
-    void noticesKeepTheirBytes() throws MalformedMessageException {
+    void noticeEncodingIsStable() throws MalformedMessageException {
         Map<String, StopNotice> notices =
                 Map.of("06", new StopNotice.Stopped(), "0702ac02", new StopNotice.HandledByRunning(2, 300));
-        for (var each : notices.entrySet()) {
-            assertThat(each.getValue().write().bytes()).asHexString().isEqualToIgnoringCase(each.getKey());
-            assertThat(StopNotice.read(each.getValue().write())).isEqualTo(each.getValue());
+        for (var entry : notices.entrySet()) {
+            assertThat(entry.getValue().write().bytes()).asHexString().isEqualToIgnoringCase(entry.getKey());
+            assertThat(StopNotice.read(entry.getValue().write())).isEqualTo(entry.getValue());
         }
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "05", "08", "0600", "0702", "07020300"})
-    void malformedNoticesAreRefused(String hex) {
+    void malformedNoticesAreRejected(String hex) {
         assertThatExceptionOfType(MalformedMessageException.class)
                 .isThrownBy(() -> StopNotice.read(Body.of(HexFormat.of().parseHex(hex))));
     }

@@ -80,10 +80,10 @@ class SubscriberQueueTests {
     }
 
     /** Starts all batches that can start, and returns the senders of their messages. */
-    private static List<String> begin(SubscriberQueue queue, List<Runnable> begun) {
+    private static List<String> startRunnable(SubscriberQueue queue, List<Runnable> started) {
         List<String> senders = new ArrayList<>();
         while (queue.next(0) instanceof Batch batch) {
-            begun.add(batch);
+            started.add(batch);
             batch.deliveries.forEach(
                     delivery -> senders.add(delivery.id().sender().nodeId()));
         }
@@ -91,35 +91,35 @@ class SubscriberQueueTests {
     }
 
     @Test
-    void asManyAtOnceAsItWants() {
+    void concurrencyLimitIsRespected() {
         SubscriberQueue queue = queue(2);
         add(queue, "a", "b", "c");
-        List<Runnable> begun = new ArrayList<>();
-        assertThat(begin(queue, begun)).containsExactly("a", "b");
-        run(queue, begun.get(0), false);
-        assertThat(begin(queue, begun)).containsExactly("c");
+        List<Runnable> started = new ArrayList<>();
+        assertThat(startRunnable(queue, started)).containsExactly("a", "b");
+        run(queue, started.get(0), false);
+        assertThat(startRunnable(queue, started)).containsExactly("c");
     }
 
     @Test
-    void whatDependsOnNothingOpenOvertakesWhatDoes() {
+    void independentMessageOvertakesDependentOne() {
         SubscriberQueue queue = queue(3);
         add(queue, "a", "a", "a", "b", "b");
-        List<Runnable> begun = new ArrayList<>();
-        assertThat(begin(queue, begun)).containsExactly("a", "b");
-        run(queue, begun.get(1), false);
-        assertThat(begin(queue, begun)).containsExactly("b");
-        run(queue, begun.get(0), false);
-        assertThat(begin(queue, begun)).containsExactly("a");
+        List<Runnable> started = new ArrayList<>();
+        assertThat(startRunnable(queue, started)).containsExactly("a", "b");
+        run(queue, started.get(1), false);
+        assertThat(startRunnable(queue, started)).containsExactly("b");
+        run(queue, started.get(0), false);
+        assertThat(startRunnable(queue, started)).containsExactly("a");
         assertThat(queue.progress().waiting()).isEqualTo(1);
     }
 
     @Test
-    void whatHasFailedHoldsUpWhatComesAfterIt() {
+    void failedMessageBlocksItsSuccessors() {
         SubscriberQueue queue = queue(2);
         add(queue, "a", "a");
-        List<Runnable> begun = new ArrayList<>();
-        begin(queue, begun);
-        run(queue, begun.get(0), true);
+        List<Runnable> started = new ArrayList<>();
+        startRunnable(queue, started);
+        run(queue, started.get(0), true);
         assertThat(queue.next(0)).isNull();
         assertThat(queue.next(queue.due()))
                 .isInstanceOfSatisfying(
@@ -130,34 +130,34 @@ class SubscriberQueueTests {
     }
 
     @Test
-    void nothingOvertakesWhatIsToRunAlone() {
+    void nothingOvertakesBarrier() {
         SubscriberQueue queue = queue(4);
         add(queue, "a");
         Runnable action = () -> {};
         queue.addBarrier(action);
         add(queue, "b");
-        List<Runnable> begun = new ArrayList<>();
-        assertThat(begin(queue, begun)).containsExactly("a");
-        run(queue, begun.get(0), false);
+        List<Runnable> started = new ArrayList<>();
+        assertThat(startRunnable(queue, started)).containsExactly("a");
+        run(queue, started.get(0), false);
         assertThat(queue.next(0)).isSameAs(action);
         assertThat(queue.next(0)).isNull();
         run(queue, action, false);
-        assertThat(begin(queue, begun)).containsExactly("b");
+        assertThat(startRunnable(queue, started)).containsExactly("b");
     }
 
     @Test
-    void whatHandlesOneAtATimeIsGivenSeveralInARow() {
+    void sequentialSubscriberReceivesBatches() {
         SubscriberQueue queue = queue(1);
         add(queue, "a", "b", "a");
         queue.addBarrier(() -> {});
         add(queue, "b");
-        List<Runnable> begun = new ArrayList<>();
-        assertThat(begin(queue, begun)).containsExactly("a", "b", "a");
+        List<Runnable> started = new ArrayList<>();
+        assertThat(startRunnable(queue, started)).containsExactly("a", "b", "a");
         assertThat(queue.progress()).isEqualTo(new SubscriberProgress("topic", "topic", 4, 1, 1));
 
-        run(queue, begun.get(0), true);
+        run(queue, started.get(0), true);
         assertThat(queue.progress()).isEqualTo(new SubscriberProgress("topic", "topic", 4, 1, 1));
         assertThat(queue.next(0)).isNull();
-        assertThat(begin(queue, begun)).isEmpty();
+        assertThat(startRunnable(queue, started)).isEmpty();
     }
 }

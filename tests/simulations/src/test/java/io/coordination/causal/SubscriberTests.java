@@ -21,7 +21,7 @@ class SubscriberTests {
     private static final SubscriberOptions OPTIONS =
             SubscriberOptions.defaults().withBackoff(Duration.ofMillis(100), Duration.ofMillis(300));
 
-    private final Instances all = new Instances();
+    private final Instances instances = new Instances();
     private final List<String> handled = new ArrayList<>();
 
     private Subscriber<String> reader() {
@@ -29,14 +29,14 @@ class SubscriberTests {
     }
 
     @Test
-    void aMessageIsTriedAgainAfterLongerAndLongerPausesAndNothingOvertakesIt() {
+    void messageIsRetriedWithBackoffAndNotOvertaken() {
         List<Long> millis = new ArrayList<>();
-        Instance one = all.start(
+        Instance one = instances.start(
                 "one",
                 Subscriber.of("topic", String.class, message -> {
                             handled.add(message.payload() + " " + message.attempt());
                             if (message.payload().equals("first")) {
-                                millis.add(all.time.now().nanos() / 1_000_000);
+                                millis.add(instances.time.now().nanos() / 1_000_000);
                                 if (message.attempt() < 5) {
                                     throw new IOException("not yet");
                                 }
@@ -45,16 +45,16 @@ class SubscriberTests {
                         .withOptions(OPTIONS));
         one.publish("topic", "first");
         one.publish("topic", "second");
-        all.pass(Duration.ofSeconds(2));
+        instances.pass(Duration.ofSeconds(2));
         assertThat(handled).containsExactly("first 1", "first 2", "first 3", "first 4", "first 5", "second 1");
-        long begun = millis.get(0);
-        assertThat(millis).containsExactly(begun, begun + 100, begun + 300, begun + 600, begun + 900);
+        long startMillis = millis.get(0);
+        assertThat(millis).containsExactly(startMillis, startMillis + 100, startMillis + 300, startMillis + 600, startMillis + 900);
         assertThat(one.deadLetters).isEmpty();
     }
 
     @Test
-    void aMessageThatKeepsFailingIsADeadLetterAndTheNextOneIsHandled() {
-        Instance one = all.start(
+    void failingMessageBecomesDeadLetterAndNextIsHandled() {
+        Instance one = instances.start(
                 "one",
                 Subscriber.of("topic", String.class, message -> {
                             if (message.payload().equals("bad")) {
@@ -65,9 +65,9 @@ class SubscriberTests {
                         .withOptions(OPTIONS.withAttempts(3)));
         CompletableFuture<MessageId> confirmed = one.publishUntil(Guarantee.HANDLED, "topic", "bad");
         one.publish("topic", "good");
-        all.pass(Duration.ofMillis(299));
+        instances.pass(Duration.ofMillis(299));
         assertThat(confirmed).isNotDone();
-        all.pass(Duration.ofMillis(1));
+        instances.pass(Duration.ofMillis(1));
         assertThat(handled).containsExactly("good");
         assertThat(confirmed).isCompleted();
         assertThat(one.deadLetters).singleElement().satisfies(letter -> {
@@ -81,14 +81,14 @@ class SubscriberTests {
     }
 
     @Test
-    void whatCannotBeReadIsADeadLetterAtOnce() {
-        Instance one = all.start(
+    void unreadableMessageBecomesDeadLetterImmediately() {
+        Instance one = instances.start(
                 "one",
                 Subscriber.of("topic", Integer.class, message -> handled.add("a number"))
                         .withName("numbers"),
                 reader());
         one.publish("topic", "a text");
-        all.settle();
+        instances.settle();
         assertThat(handled).containsExactly("a text");
         assertThat(one.deadLetters).singleElement().satisfies(letter -> {
             assertThat(letter.subscriber()).isEqualTo("numbers");
@@ -97,9 +97,9 @@ class SubscriberTests {
     }
 
     @Test
-    void theNextMessageComesEvenIfWhatTakesDeadLettersFails() {
+    void deliveryContinuesIfDeadLetterHandlerFails() {
         List<MessageId> lost = new ArrayList<>();
-        Instance one = all.create(
+        Instance one = instances.create(
                 "one",
                 builder -> builder.deadLetters(letter -> {
                             throw new NoClassDefFoundError("gone");
@@ -116,42 +116,42 @@ class SubscriberTests {
                 })
                 .withOptions(OPTIONS.withAttempts(1)));
         one.start();
-        all.awaitPart();
+        instances.awaitJoin();
         one.publish("topic", "first");
         one.publish("topic", "second");
-        all.settle();
+        instances.settle();
         assertThat(handled).containsExactly("first", "second");
         assertThat(lost).containsExactly(new MessageId(one.self, 1), new MessageId(one.self, 2));
     }
 
     @Test
-    void whatAHandlerPublishesComesAfterWhatItWasGiven() {
-        Instance asks = all.start("asks");
-        Instance[] answers = new Instance[1];
-        answers[0] = all.start("answers", Subscriber.of("topic", String.class, message -> {
+    void replyFromHandlerIsDeliveredAfterItsCause() {
+        Instance requester = instances.start("asks");
+        Instance[] responder = new Instance[1];
+        responder[0] = instances.start("answers", Subscriber.of("topic", String.class, message -> {
             if (message.payload().equals("3 + 4")) {
-                answers[0].publish("topic", "7");
+                responder[0].publish("topic", "7");
             }
         }));
-        Instance listens = all.start("listens", reader());
-        all.links.losing = (from, to, body) ->
-                from.equals(asks.self) && to.equals(listens.self) && body.bytes()[0] == SyncWriter.PUBLISHED;
-        asks.publish("topic", "3 + 4");
-        all.pass(Duration.ofMillis(3));
+        Instance observer = instances.start("listens", reader());
+        instances.links.extraLoss = (from, to, body) ->
+                from.equals(requester.self) && to.equals(observer.self) && body.bytes()[0] == SyncWriter.PUBLISHED;
+        requester.publish("topic", "3 + 4");
+        instances.pass(Duration.ofMillis(3));
         assertThat(handled).isEmpty();
-        assertThat(listens.synchronizer.status().heldBack()).singleElement().satisfies(held -> {
-            assertThat(held.id()).isEqualTo(new MessageId(answers[0].self, 1));
-            assertThat(held.waitsFor()).isEqualTo(new MessageId(asks.self, 1));
+        assertThat(observer.synchronizer.status().heldBack()).singleElement().satisfies(held -> {
+            assertThat(held.id()).isEqualTo(new MessageId(responder[0].self, 1));
+            assertThat(held.waitsFor()).isEqualTo(new MessageId(requester.self, 1));
         });
         // The repair request to the sender fails, so the other instance is asked next.
-        all.pass(Duration.ofSeconds(1));
+        instances.pass(Duration.ofSeconds(1));
         assertThat(handled).containsExactly("3 + 4", "7");
     }
 
     @Test
-    void nobodyWaitsForASubscriberThatHasGone() {
-        Instance one = all.start("one");
-        Instance other = all.start("other");
+    void closedSubscriptionDoesNotBlockPublishers() {
+        Instance one = instances.start("one");
+        Instance other = instances.start("other");
         CrossInstanceSynchronizer.Subscription subscription =
                 other.subscribe(Subscriber.of("topic", String.class, message -> {
                             handled.add(message.payload());
@@ -160,21 +160,21 @@ class SubscriberTests {
                         .withOptions(OPTIONS.withBackoff(Duration.ofHours(1), Duration.ofHours(1))));
         CompletableFuture<MessageId> first = one.publishUntil(Guarantee.HANDLED, "topic", "first");
         CompletableFuture<MessageId> second = one.publishUntil(Guarantee.HANDLED, "topic", "second");
-        all.settle();
+        instances.settle();
         assertThat(handled).containsExactly("first");
         assertThat(first).isNotDone();
         subscription.close();
-        all.settle();
+        instances.settle();
         assertThat(first).isCompleted();
         assertThat(second).isCompleted();
         one.publish("topic", "third");
-        all.pass(Duration.ofHours(2));
+        instances.pass(Duration.ofHours(2));
         assertThat(handled).containsExactly("first");
     }
 
     @Test
-    void twoSubscribersOfOneNameAreRefused() {
-        Instance one = all.start("one", reader());
+    void duplicateSubscriberNameIsRejected() {
+        Instance one = instances.start("one", reader());
         assertThatThrownBy(() -> one.subscribe(reader()))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("\"topic\"")
@@ -183,13 +183,13 @@ class SubscriberTests {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void messagesAreHandledOnceThereAreThreadsAgain(boolean isError) {
+    void messagesAreHandledOnceThreadsAreAvailable(boolean isError) {
         AtomicInteger refusals = new AtomicInteger(3);
-        Instance one = all.create(
+        Instance one = instances.create(
                 "one",
                 builder -> builder.workers(task -> {
                     if (refusals.getAndDecrement() <= 0) {
-                        all.time.at(all.time.now().nanos(), task);
+                        instances.time.at(instances.time.now().nanos(), task);
                     } else if (isError) {
                         throw new OutOfMemoryError("unable to create native thread");
                     } else {
@@ -198,11 +198,11 @@ class SubscriberTests {
                 }));
         one.subscribe(reader());
         one.start();
-        all.awaitPart();
+        instances.awaitJoin();
         one.publish("topic", "first");
-        all.pass(Duration.ofMillis(2_999));
+        instances.pass(Duration.ofMillis(2_999));
         assertThat(handled).isEmpty();
-        all.pass(Duration.ofMillis(1));
+        instances.pass(Duration.ofMillis(1));
         assertThat(handled).containsExactly("first");
     }
 }

@@ -16,7 +16,7 @@ import java.util.concurrent.CompletionStage;
 /** One process of an instance in a {@link CausalWalk}. */
 final class WalkProcess implements MessageObserver {
 
-    private static final long LONG_ENOUGH = 3_000_000_000L;
+    private static final long JOIN_PROPAGATION_NANOS = 3_000_000_000L;
     private static final List<String> TOPICS = List.of("orders", "prices");
 
     final ProcessId self;
@@ -30,7 +30,7 @@ final class WalkProcess implements MessageObserver {
     private boolean isGone;
 
     /** Messages from this index on must be delivered, unless this process is notified that they were skipped. */
-    private int begunAt = Integer.MAX_VALUE;
+    private int firstMessageAfterJoin = Integer.MAX_VALUE;
 
     /** The messages that were reported as skipped because other processes have handled them. */
     private final BitSet skipped = new BitSet();
@@ -42,13 +42,13 @@ final class WalkProcess implements MessageObserver {
     int joins;
 
     private long joinedAt;
-    private MessagesStatus whenFrozen;
+    private MessagesStatus statusWhenFrozen;
 
     /** The messages that are being published. A message published from the handler of another message comes first. */
     private final Deque<Integer> publishing = new ArrayDeque<>();
 
     /** The messages that were published before this process joined. */
-    private final Deque<Integer> kept = new ArrayDeque<>();
+    private final Deque<Integer> deferred = new ArrayDeque<>();
 
     WalkProcess(ProcessId self, SimulatedLinks.End end, CausalWalk walk) {
         this.self = self;
@@ -60,14 +60,14 @@ final class WalkProcess implements MessageObserver {
         SynchronizerBuilder builder = new SynchronizerBuilder(self, new WalkCodec(walk))
                 .channel(end)
                 .timeSource(walk.time)
-                .scheduler(alive())
+                .scheduler(schedulerWhileAlive())
                 .settings(walk.settings)
                 .farewell(Duration.ZERO)
-                .workers(task -> run(task, pace.nextLong(walk.slowest)))
+                .workers(task -> run(task, pace.nextLong(walk.maxHandlerNanos)))
                 .observer(this);
         this.synchronizer = builder.build();
-        this.orders = new WalkReader("orders", this, walk, walk.options.get(0), walk.failing);
-        this.prices = new WalkReader("prices", this, walk, walk.options.get(1), walk.failing);
+        this.orders = new WalkReader("orders", this, walk, walk.options.get(0), walk.failureRate);
+        this.prices = new WalkReader("prices", this, walk, walk.options.get(1), walk.failureRate);
     }
 
     void begin() {
@@ -87,7 +87,7 @@ final class WalkProcess implements MessageObserver {
     /** Freezes the process. The other processes may not know yet that it has joined, and learn that only afterwards. */
     void freeze(Duration length) {
         joinedAt = isPresent() ? joinedAt : walk.time.now().nanos() + length.toNanos();
-        whenFrozen = status();
+        statusWhenFrozen = status();
         end.freeze(length);
     }
 
@@ -96,7 +96,7 @@ final class WalkProcess implements MessageObserver {
     }
 
     /** Returns a scheduler that runs no tasks after this process has crashed. */
-    private Scheduler alive() {
+    private Scheduler schedulerWhileAlive() {
         return new Scheduler() {
             @Override
             public Scheduled at(long nanos, Runnable task) {
@@ -117,7 +117,7 @@ final class WalkProcess implements MessageObserver {
         if (task instanceof CompletableFuture.AsynchronousCompletionTask) {
             task.run();
         } else {
-            alive().at(walk.time.now().nanos() + delay, task);
+            schedulerWhileAlive().at(walk.time.now().nanos() + delay, task);
         }
     }
 
@@ -135,14 +135,14 @@ final class WalkProcess implements MessageObserver {
                     message,
                     PublishOptions.defaults().withWaitAtMost(Duration.ZERO).withGuarantee(guarantee));
             if (publishing.contains(message)) {
-                history.isKept(message);
-                kept.add(message);
+                history.markDeferred(message);
+                deferred.add(message);
                 walk.count("kept");
             }
             walk.count("published");
-            walk.say(self + " publishes " + message + " to " + topic + ", " + guarantee);
+            walk.log(self + " publishes " + message + " to " + topic + ", " + guarantee);
             if (guarantee != Guarantee.ACCEPTED) {
-                CompletionStage<MessageId> unused = confirmed.whenComplete(confirmation::completes);
+                CompletionStage<MessageId> unused = confirmed.whenComplete(confirmation::onCompletion);
             }
             return true;
         } catch (MessageRefusedException refused) {
@@ -156,12 +156,12 @@ final class WalkProcess implements MessageObserver {
 
     /** Returns whether this process has joined, and the other processes know that. */
     boolean isPresent() {
-        return isJoined() && walk.time.now().nanos() - joinedAt > LONG_ENOUGH;
+        return isJoined() && walk.time.now().nanos() - joinedAt > JOIN_PROPAGATION_NANOS;
     }
 
     /** Reading the status is a step, and a frozen process runs no steps. */
     private MessagesStatus status() {
-        return end.isFrozen() ? whenFrozen : synchronizer.status();
+        return end.isFrozen() ? statusWhenFrozen : synchronizer.status();
     }
 
     boolean isJoined() {
@@ -169,8 +169,8 @@ final class WalkProcess implements MessageObserver {
     }
 
     /** Returns whether this process had joined when the message was published. */
-    boolean wasThere(int message) {
-        return message >= begunAt;
+    boolean wasJoinedAt(int message) {
+        return message >= firstMessageAfterJoin;
     }
 
     private WalkReader reader(int message) {
@@ -181,7 +181,7 @@ final class WalkProcess implements MessageObserver {
         return reader(message).hasHandled(message);
     }
 
-    boolean hasBeenGiven(MessageId id) {
+    boolean hasReceived(MessageId id) {
         return status().clock().get(id.sender().toString()) >= id.number();
     }
 
@@ -205,27 +205,27 @@ final class WalkProcess implements MessageObserver {
 
     @Override
     public void published(String topic, MessageId id, int bytes) {
-        Integer message = kept.poll();
+        Integer message = deferred.poll();
         if (message != null) {
-            history.leaves(message, walk.time.now().nanos());
+            history.publishDeferred(message, walk.time.now().nanos());
         } else {
             message = publishing.pop();
         }
-        history.isCalled(id, message);
+        history.assignId(id, message);
     }
 
     @Override
     public void joined() {
-        walk.say(self + " has joined");
+        walk.log(self + " has joined");
         walk.count("joins");
         joins++;
         joinedAt = walk.time.now().nanos();
-        begunAt = Math.min(begunAt, history.messages());
+        firstMessageAfterJoin = Math.min(firstMessageAfterJoin, history.messages());
     }
 
     @Override
     public void skipped(MessagesSkipped range) {
-        walk.say(self + " skips " + range);
+        walk.log(self + " skips " + range);
         walk.count(range.handledByOthers() ? "skipped" : "lost with their sender");
         for (long number = range.first(); number <= range.last(); number++) {
             Integer message = history.number(new MessageId(range.sender(), number));
@@ -234,9 +234,9 @@ final class WalkProcess implements MessageObserver {
                 return;
             }
             (range.handledByOthers() ? skipped : lost).set(message);
-            boolean isThere =
+            boolean isHandledElsewhere =
                     reader(message) == orders && walk.running().stream().anyMatch(each -> each.hasHandled(message));
-            if (isThere && isPresent() && !walk.wasAnybodyAway()) {
+            if (isHandledElsewhere && isPresent() && !walk.mayHaveMissedMessages()) {
                 walk.problem(self + " was always present, but does not receive message " + message + " of " + range.sender());
             }
         }
@@ -244,7 +244,7 @@ final class WalkProcess implements MessageObserver {
 
     @Override
     public void left(MemberLeft left) {
-        walk.say(self + " continues without " + left);
+        walk.log(self + " continues without " + left);
         walk.count("left " + left.reason());
         walk.left(this, left);
     }

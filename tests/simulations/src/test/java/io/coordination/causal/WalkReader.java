@@ -11,14 +11,14 @@ import java.util.SplittableRandom;
  */
 final class WalkReader implements MessageHandler<Integer>, StateTransfer<BitSet> {
 
-    private static final double REACTS = 0.02;
+    private static final double REACTION_PROBABILITY = 0.02;
 
     private final String name;
     private final WalkProcess process;
     private final CausalWalk walk;
     private final HappensBefore history;
     private final SubscriberOptions options;
-    private final double failing;
+    private final double failureRate;
     private final SplittableRandom random;
 
     /**
@@ -28,18 +28,18 @@ final class WalkReader implements MessageHandler<Integer>, StateTransfer<BitSet>
     private final BitSet done = new BitSet();
 
     /** All messages that happened before a message whose handling has started. */
-    private final BitSet pastOfBegun = new BitSet();
+    private final BitSet pastOfStarted = new BitSet();
 
     private final Map<Integer, Integer> attempts = new HashMap<>();
     private int previous = -1;
 
-    WalkReader(String name, WalkProcess process, CausalWalk walk, SubscriberOptions options, double failing) {
+    WalkReader(String name, WalkProcess process, CausalWalk walk, SubscriberOptions options, double failureRate) {
         this.name = name;
         this.process = process;
         this.walk = walk;
         this.history = walk.history;
         this.options = options;
-        this.failing = failing;
+        this.failureRate = failureRate;
         this.random = walk.random.split();
     }
 
@@ -54,15 +54,15 @@ final class WalkReader implements MessageHandler<Integer>, StateTransfer<BitSet>
         }
         int message = received.payload();
         walk.count("calls");
-        walk.say(this + " receives " + message + " (" + received.id() + "), attempt " + received.attempt());
+        walk.log(this + " receives " + message + " (" + received.id() + "), attempt " + received.attempt());
         check(!done.get(message), message, "although it has already handled it");
-        check(!pastOfBegun.get(message), message, "after a message that it happened before");
+        check(!pastOfStarted.get(message), message, "after a message that it happened before");
         check(attempts.merge(message, 1, Integer::sum) == received.attempt(), message, "with a wrong attempt number");
         checkRelation(received);
         previous = message;
-        pastOfBegun.or(history.past(message));
+        pastOfStarted.or(history.causalPast(message));
         history.learns(process.self, message);
-        if (random.nextDouble() < REACTS) {
+        if (random.nextDouble() < REACTION_PROBABILITY) {
             process.publish();
         }
         if (random.nextInt(4) == 0) {
@@ -71,8 +71,8 @@ final class WalkReader implements MessageHandler<Integer>, StateTransfer<BitSet>
         if (process.isGone()) {
             return;
         }
-        check(!pastOfBegun.get(message), message, "while a later message has already started");
-        boolean hasFailed = !walk.isHealed() && random.nextDouble() < failing;
+        check(!pastOfStarted.get(message), message, "while a later message has already started");
+        boolean hasFailed = !walk.isHealed() && random.nextDouble() < failureRate;
         if (!hasFailed || received.attempt() == options.attempts()) {
             done.set(message);
             walk.count(hasFailed ? "given up" : "handled");
@@ -88,9 +88,9 @@ final class WalkReader implements MessageHandler<Integer>, StateTransfer<BitSet>
      */
     private void checkRelation(ReceivedMessage<Integer> received) {
         boolean isAfter = previous >= 0
-                && history.past(received.payload()).get(previous)
+                && history.causalPast(received.payload()).get(previous)
                 && walk.isRunning(history.sender(previous))
-                && !walk.wasAnybodyAway();
+                && !walk.mayHaveMissedMessages();
         if (isAfter && options.concurrency() == 1 && received.attempt() == 1) {
             walk.count("relations checked");
             check(
@@ -100,8 +100,8 @@ final class WalkReader implements MessageHandler<Integer>, StateTransfer<BitSet>
         }
     }
 
-    private void check(boolean isRight, int message, String problem) {
-        if (!isRight) {
+    private void check(boolean condition, int message, String problem) {
+        if (!condition) {
             walk.problem(this + " receives message " + message + " of " + history.sender(message) + " " + problem);
         }
     }
@@ -112,9 +112,9 @@ final class WalkReader implements MessageHandler<Integer>, StateTransfer<BitSet>
 
     /** Returns a handled message that happened before the given message, or -1 if there is none. */
     int handledBefore(int message) {
-        BitSet both = (BitSet) history.past(message).clone();
-        both.and(done);
-        return both.nextSetBit(0);
+        BitSet handledPredecessors = (BitSet) history.causalPast(message).clone();
+        handledPredecessors.and(done);
+        return handledPredecessors.nextSetBit(0);
     }
 
     @Override
@@ -126,7 +126,7 @@ final class WalkReader implements MessageHandler<Integer>, StateTransfer<BitSet>
     public void restore(BitSet state) {
         if (!process.isGone()) {
             walk.count("taken over");
-            walk.say(this + " takes over " + state);
+            walk.log(this + " takes over " + state);
             done.or(state);
             history.learns(process.self, state);
         }

@@ -41,16 +41,16 @@ final class ChannelPeers implements StoreUnderTest, LeaseStore, WakeUps {
     private final Map<String, PeerChannel> channels = new TreeMap<>();
     private final Map<String, PeerLeaseStore> stores = new TreeMap<>();
     private final List<Consumer<? super Resource>> listeners = new CopyOnWriteArrayList<>();
-    private final ReentrantLock turn = new ReentrantLock();
+    private final ReentrantLock lock = new ReentrantLock();
     private final PeerGroup group = new PeerGroup(VOTERS, Duration.ofSeconds(60), Duration.ofSeconds(1), true);
 
     ChannelPeers() {
         // Only the requesters' machine is suspended; the voters run on other machines.
-        TimeSource elsewhere = () -> {
+        TimeSource voterClocks = () -> {
             Moment now = network.time.now();
             return new Moment(now.nanos(), 1_700_000_000_000_000L + now.nanos() / 1_000);
         };
-        VOTERS.forEach(voter -> start(new ProcessId(voter, 1), elsewhere));
+        VOTERS.forEach(voter -> start(new ProcessId(voter, 1), voterClocks));
         network.time.advance(Duration.ofSeconds(65));
         List.of("a", "b").forEach(node -> start(new ProcessId(node, 1), network.time));
     }
@@ -93,17 +93,17 @@ final class ChannelPeers implements StoreUnderTest, LeaseStore, WakeUps {
 
     @Override
     public void acquire(LeaseRequest request, Consumer<? super AcquireAnswer> reply) {
-        answered(reply, answer -> storeOf(request.ticket()).acquire(request, answer));
+        callAndAwait(reply, answer -> storeOf(request.ticket()).acquire(request, answer));
     }
 
     @Override
     public void renew(LeaseRequest request, Consumer<? super RenewAnswer> reply) {
-        answered(reply, answer -> storeOf(request.ticket()).renew(request, answer));
+        callAndAwait(reply, answer -> storeOf(request.ticket()).renew(request, answer));
     }
 
     @Override
     public void release(Resource resource, Ticket ticket, Consumer<? super ReleaseAnswer> reply) {
-        inTurn(() -> {
+        withLock(() -> {
             storeOf(ticket).release(resource, ticket, reply);
             network.time.advance(Duration.ZERO);
         });
@@ -120,9 +120,9 @@ final class ChannelPeers implements StoreUnderTest, LeaseStore, WakeUps {
         return () -> listeners.remove(listener);
     }
 
-    private <A> void answered(Consumer<? super A> reply, Consumer<Consumer<A>> call) {
+    private <A> void callAndAwait(Consumer<? super A> reply, Consumer<Consumer<A>> call) {
         AtomicBoolean done = new AtomicBoolean();
-        inTurn(() -> {
+        withLock(() -> {
             call.accept(answer -> {
                 done.set(true);
                 reply.accept(answer);
@@ -133,12 +133,12 @@ final class ChannelPeers implements StoreUnderTest, LeaseStore, WakeUps {
     }
 
     /** Only one caller at a time may start processes or advance time. */
-    private void inTurn(Runnable call) {
-        turn.lock();
+    private void withLock(Runnable call) {
+        lock.lock();
         try {
             call.run();
         } finally {
-            turn.unlock();
+            lock.unlock();
         }
     }
 

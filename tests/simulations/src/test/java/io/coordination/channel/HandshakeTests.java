@@ -28,16 +28,16 @@ import org.junit.jupiter.api.TestFactory;
 class HandshakeTests {
 
     private static final Destination TALK = new Destination("talk");
-    private static final String KNOWN = "a secret for tests only";
+    private static final String SHARED_SECRET = "a secret for tests only";
 
     private final Moment now = new Moment(1_000_000, 1_700_000_000_000_000L);
 
     @Test
     void bothEndsComeUpAndKnowEachOther() {
-        End dialer = dialer("a", KNOWN);
-        End acceptor = acceptor("b", KNOWN);
+        End dialer = dialer("a", SHARED_SECRET);
+        End acceptor = acceptor("b", SHARED_SECRET);
 
-        shake(dialer, acceptor);
+        handshake(dialer, acceptor);
 
         assertThat(dialer.link.isUp()).isTrue();
         assertThat(acceptor.link.isUp()).isTrue();
@@ -46,123 +46,123 @@ class HandshakeTests {
     }
 
     @Test
-    void anAcceptorWithoutTheSecretIsFoundOutByTheDialerAndNothingIsProvedToIt() {
-        End dialer = dialer("a", KNOWN);
+    void dialerRejectsAcceptorWithWrongSecret() {
+        End dialer = dialer("a", SHARED_SECRET);
         End acceptor = acceptor("b", "the secret of somebody else");
 
-        acceptor.hear(dialer.say());
-        dialer.hear(acceptor.say());
+        acceptor.receive(dialer.outgoing());
+        dialer.receive(acceptor.outgoing());
 
         assertThat(dialer.cause).isEqualTo(Cause.SECRET);
-        assertThat(dialer.say()).singleElement().isInstanceOf(Refused.class);
+        assertThat(dialer.outgoing()).singleElement().isInstanceOf(Refused.class);
     }
 
     @Test
-    void aDialerWithoutTheSecretIsFoundOutByTheAcceptor() {
-        End dialer = dialer("a", KNOWN);
-        End acceptor = acceptor("b", KNOWN);
-        acceptor.hear(dialer.say());
-        acceptor.say();
+    void acceptorRejectsDialerWithWrongProof() {
+        End dialer = dialer("a", SHARED_SECRET);
+        End acceptor = acceptor("b", SHARED_SECRET);
+        acceptor.receive(dialer.outgoing());
+        acceptor.outgoing();
 
-        acceptor.hear(List.of(new Proof("bm9uc2Vuc2U=")));
+        acceptor.receive(List.of(new Proof("bm9uc2Vuc2U=")));
 
         assertThat(acceptor.cause).isEqualTo(Cause.SECRET);
         assertThat(acceptor.link.isUp()).isFalse();
     }
 
     @Test
-    void theProofOfTheAcceptorSentBackToItProvesNothing() {
-        End dialer = dialer("a", KNOWN);
-        End acceptor = acceptor("b", KNOWN);
-        acceptor.hear(dialer.say());
-        Welcome welcome = (Welcome) acceptor.say().get(0);
+    void reflectedProofIsRejected() {
+        End dialer = dialer("a", SHARED_SECRET);
+        End acceptor = acceptor("b", SHARED_SECRET);
+        acceptor.receive(dialer.outgoing());
+        Welcome welcome = (Welcome) acceptor.outgoing().get(0);
 
-        acceptor.hear(List.of(new Proof(welcome.proof())));
+        acceptor.receive(List.of(new Proof(welcome.proof())));
 
         assertThat(acceptor.cause).isEqualTo(Cause.SECRET);
     }
 
     @Test
-    void whatOneConversationProvedProvesNothingInTheNext() {
-        End dialer = dialer("a", KNOWN);
-        End acceptor = acceptor("b", KNOWN);
-        List<Frame> hello = dialer.say();
-        acceptor.hear(hello);
-        List<Frame> welcome = acceptor.say();
-        dialer.hear(welcome);
-        List<Frame> proof = dialer.say();
+    void replayedProofIsRejected() {
+        End dialer = dialer("a", SHARED_SECRET);
+        End acceptor = acceptor("b", SHARED_SECRET);
+        List<Frame> hello = dialer.outgoing();
+        acceptor.receive(hello);
+        List<Frame> welcome = acceptor.outgoing();
+        dialer.receive(welcome);
+        List<Frame> proof = dialer.outgoing();
 
-        End replayedTo = acceptor("b", KNOWN);
-        replayedTo.hear(hello);
-        replayedTo.say();
-        replayedTo.hear(proof);
+        End replayedTo = acceptor("b", SHARED_SECRET);
+        replayedTo.receive(hello);
+        replayedTo.outgoing();
+        replayedTo.receive(proof);
         assertThat(replayedTo.cause).isEqualTo(Cause.SECRET);
 
-        End otherDialer = dialer("a", KNOWN);
-        otherDialer.say();
-        otherDialer.hear(welcome);
+        End otherDialer = dialer("a", SHARED_SECRET);
+        otherDialer.outgoing();
+        otherDialer.receive(welcome);
         assertThat(otherDialer.cause).isEqualTo(Cause.SECRET);
     }
 
     @Test
-    void aProofForOneAcceptorProvesNothingToAnother() {
-        End dialer = dialer("a", KNOWN);
-        End between = acceptor("b", KNOWN);
-        End other = acceptor("c", KNOWN);
-        List<Frame> hello = dialer.say();
-        between.hear(hello);
-        dialer.hear(between.say());
-        List<Frame> proofForB = dialer.say();
+    void proofForAnotherAcceptorIsRejected() {
+        End dialer = dialer("a", SHARED_SECRET);
+        End intermediary = acceptor("b", SHARED_SECRET);
+        End other = acceptor("c", SHARED_SECRET);
+        List<Frame> hello = dialer.outgoing();
+        intermediary.receive(hello);
+        dialer.receive(intermediary.outgoing());
+        List<Frame> proofForB = dialer.outgoing();
 
-        other.hear(hello);
-        other.say();
-        other.hear(proofForB);
+        other.receive(hello);
+        other.outgoing();
+        other.receive(proofForB);
 
         assertThat(other.cause).isEqualTo(Cause.SECRET);
     }
 
     /** Any change in transit is detected when the dialer verifies the acceptor's proof. */
     @TestFactory
-    Stream<DynamicTest> everyFieldOfTheGreetingsIsProved() {
+    Stream<DynamicTest> everyGreetingFieldIsAuthenticated() {
         return Stream.of("cluster", "node", "incarnation", "group", "versions", "clock", "nonce", "unknown-here")
                 .map(field -> DynamicTest.dynamicTest(field, () -> {
-                    End dialer = dialer("a", KNOWN);
-                    End acceptor = acceptor("b", KNOWN);
-                    Hello hello = (Hello) dialer.say().get(0);
-                    acceptor.hear(List.of(new Hello(changed(hello.greeting(), field))));
-                    dialer.hear(acceptor.say());
+                    End dialer = dialer("a", SHARED_SECRET);
+                    End acceptor = acceptor("b", SHARED_SECRET);
+                    Hello hello = (Hello) dialer.outgoing().get(0);
+                    acceptor.receive(List.of(new Hello(changed(hello.greeting(), field))));
+                    dialer.receive(acceptor.outgoing());
                     assertThat(dialer.link.isUp()).isFalse();
                     assertThat(dialer.cause != null || acceptor.cause != null).isTrue();
 
-                    End second = dialer("a", KNOWN);
-                    End honest = acceptor("b", KNOWN);
-                    honest.hear(second.say());
-                    Welcome welcome = (Welcome) honest.say().get(0);
-                    second.hear(List.of(new Welcome(changed(welcome.greeting(), field), welcome.proof())));
+                    End second = dialer("a", SHARED_SECRET);
+                    End honest = acceptor("b", SHARED_SECRET);
+                    honest.receive(second.outgoing());
+                    Welcome welcome = (Welcome) honest.outgoing().get(0);
+                    second.receive(List.of(new Welcome(changed(welcome.greeting(), field), welcome.proof())));
                     assertThat(second.cause).isEqualTo(Cause.SECRET);
                 }));
     }
 
     @Test
-    void oneWhoShowsNothingInTimeIsRefused() {
-        End acceptor = acceptor("b", KNOWN);
+    void connectionWithoutGreetingTimesOut() {
+        End acceptor = acceptor("b", SHARED_SECRET);
 
-        acceptor.link.tick(after(LinkLimits.HANDSHAKE.minusMillis(1)));
+        acceptor.link.tick(after(LinkLimits.HANDSHAKE_TIMEOUT.minusMillis(1)));
         assertThat(acceptor.cause).isNull();
 
-        acceptor.link.tick(after(LinkLimits.HANDSHAKE));
+        acceptor.link.tick(after(LinkLimits.HANDSHAKE_TIMEOUT));
         assertThat(acceptor.cause).isEqualTo(Cause.TOO_LATE);
     }
 
     @Test
-    void oneWhoGreetsAndThenFallsSilentIsRefused() {
-        End dialer = dialer("a", KNOWN);
-        End acceptor = acceptor("b", KNOWN);
-        acceptor.hear(dialer.say());
-        acceptor.say();
+    void stalledHandshakeTimesOut() {
+        End dialer = dialer("a", SHARED_SECRET);
+        End acceptor = acceptor("b", SHARED_SECRET);
+        acceptor.receive(dialer.outgoing());
+        acceptor.outgoing();
 
-        acceptor.link.tick(after(LinkLimits.HANDSHAKE));
-        dialer.link.tick(after(LinkLimits.HANDSHAKE));
+        acceptor.link.tick(after(LinkLimits.HANDSHAKE_TIMEOUT));
+        dialer.link.tick(after(LinkLimits.HANDSHAKE_TIMEOUT));
 
         assertThat(acceptor.cause).isEqualTo(Cause.TOO_LATE);
         assertThat(dialer.cause).isEqualTo(Cause.TOO_LATE);
@@ -170,7 +170,7 @@ class HandshakeTests {
 
     /** Tests the state table from outside: any frame that is not expected next ends the conversation. */
     @TestFactory
-    Stream<DynamicTest> nothingIsHeardOutOfItsOrder() {
+    Stream<DynamicTest> outOfOrderFramesCloseTheLink() {
         List<Frame> frames = List.of(
                 new Hello(Greeting.of(Map.of())),
                 new Welcome(Greeting.of(Map.of()), ""),
@@ -184,11 +184,11 @@ class HandshakeTests {
                 .flatMap(frame -> Arrays.stream(LinkState.values())
                         .filter(state -> !state.allows(frame))
                         .map(state -> DynamicTest.dynamicTest(frame + " " + state, () -> {
-                            End end = in(state);
-                            end.hear(List.of(frame));
+                            End end = endInState(state);
+                            end.receive(List.of(frame));
                             assertThat(end.delivered).isEmpty();
                             if (state == LinkState.CLOSED) {
-                                assertThat(end.say()).isEmpty();
+                                assertThat(end.outgoing()).isEmpty();
                             } else {
                                 assertThat(end.cause).isEqualTo(Cause.MALFORMED);
                                 assertThat(end.link.isUp()).isFalse();
@@ -197,101 +197,101 @@ class HandshakeTests {
     }
 
     @Test
-    void withCertificatesNoSecretIsNeededAndWithNeitherNothingIsSaid() {
+    void linkRequiresSecretOrCertificate() {
         End dialer = new End("b", identity("a", null, List.of(1)), true);
         End acceptor = new End("", identity("b", null, List.of(1)), true);
-        shake(dialer, acceptor);
+        handshake(dialer, acceptor);
         assertThat(dialer.link.isUp() && acceptor.link.isUp()).isTrue();
 
-        End naked = new End("b", identity("a", null, List.of(1)), false);
-        assertThat(naked.cause).isEqualTo(Cause.SECRET);
-        assertThat(naked.say()).singleElement().isInstanceOf(Refused.class);
+        End unauthenticated = new End("b", identity("a", null, List.of(1)), false);
+        assertThat(unauthenticated.cause).isEqualTo(Cause.SECRET);
+        assertThat(unauthenticated.outgoing()).singleElement().isInstanceOf(Refused.class);
     }
 
     @Test
-    void aDialerWithoutSecretIsRefusedByOneWhoHasOneAlthoughItHasACertificate() {
+    void certificateDoesNotReplaceRequiredSecret() {
         End dialer = new End("b", identity("a", null, List.of(1)), true);
-        End acceptor = new End("", identity("b", Secret.of(KNOWN), List.of(1)), true);
+        End acceptor = new End("", identity("b", Secret.of(SHARED_SECRET), List.of(1)), true);
 
-        shake(dialer, acceptor);
+        handshake(dialer, acceptor);
 
         assertThat(acceptor.cause).isEqualTo(Cause.SECRET);
     }
 
     @Test
-    void oneThatSpeaksALaterVersionToo_speaksTheOneThatBothSpeak() {
+    void commonProtocolVersionIsNegotiated() {
         for (List<Integer> later : List.of(List.of(1, 2), List.of(2, 1))) {
-            End dialer = new End("b", identity("a", Secret.of(KNOWN), later), false);
-            End acceptor = acceptor("b", KNOWN);
-            shake(dialer, acceptor);
+            End dialer = new End("b", identity("a", Secret.of(SHARED_SECRET), later), false);
+            End acceptor = acceptor("b", SHARED_SECRET);
+            handshake(dialer, acceptor);
             assertThat(dialer.link.isUp() && acceptor.link.isUp()).isTrue();
             assertThat(dialer.link.handshake.version).isEqualTo(1);
 
-            End old = dialer("a", KNOWN);
-            End updated = new End("", identity("b", Secret.of(KNOWN), later), false);
-            shake(old, updated);
+            End old = dialer("a", SHARED_SECRET);
+            End updated = new End("", identity("b", Secret.of(SHARED_SECRET), later), false);
+            handshake(old, updated);
             assertThat(old.link.isUp() && updated.link.isUp()).isTrue();
             assertThat(updated.link.handshake.version).isEqualTo(1);
         }
     }
 
     @Test
-    void oneThatSpeaksOnlyALaterVersionIsRefusedInWords() {
-        End dialer = new End("b", identity("a", Secret.of(KNOWN), List.of(2)), false);
-        End acceptor = acceptor("b", KNOWN);
+    void incompatibleVersionIsRejectedWithReason() {
+        End dialer = new End("b", identity("a", Secret.of(SHARED_SECRET), List.of(2)), false);
+        End acceptor = acceptor("b", SHARED_SECRET);
 
-        shake(dialer, acceptor);
+        handshake(dialer, acceptor);
 
         assertThat(acceptor.cause).isEqualTo(Cause.VERSION);
         assertThat(dialer.reason).contains("supports protocol versions 2").contains("supports [1]");
     }
 
     @Test
-    void aClockTooFarOffIsRefusedWhicheverEndIsAhead() {
-        Duration most = Duration.ofSeconds(1);
-        for (Duration off : List.of(Duration.ofMillis(1_001), Duration.ofMillis(-1_001))) {
-            End dialer = dialer("a", KNOWN);
-            End acceptor = acceptor("b", KNOWN);
-            acceptor.clockOff = off;
-            shake(dialer, acceptor);
+    void excessiveClockDifferenceIsRejectedInBothDirections() {
+        Duration maxDifference = Duration.ofSeconds(1);
+        for (Duration offset : List.of(Duration.ofMillis(1_001), Duration.ofMillis(-1_001))) {
+            End dialer = dialer("a", SHARED_SECRET);
+            End acceptor = acceptor("b", SHARED_SECRET);
+            acceptor.clockOffset = offset;
+            handshake(dialer, acceptor);
             assertThat(Stream.of(dialer.cause, acceptor.cause)).contains(Cause.CLOCK);
         }
-        End dialer = dialer("a", KNOWN);
-        End acceptor = acceptor("b", KNOWN);
-        acceptor.clockOff = most;
-        shake(dialer, acceptor);
+        End dialer = dialer("a", SHARED_SECRET);
+        End acceptor = acceptor("b", SHARED_SECRET);
+        acceptor.clockOffset = maxDifference;
+        handshake(dialer, acceptor);
         assertThat(dialer.link.isUp()).isTrue();
     }
 
     @Test
-    void aClockThatComesToBeTooFarOffEndsTheLink() {
-        End dialer = dialer("a", KNOWN);
-        End acceptor = acceptor("b", KNOWN);
-        shake(dialer, acceptor);
+    void clockDriftBeyondLimitClosesLink() {
+        End dialer = dialer("a", SHARED_SECRET);
+        End acceptor = acceptor("b", SHARED_SECRET);
+        handshake(dialer, acceptor);
 
         long wall = now.micros() + Duration.ofSeconds(2).toNanos() / 1_000;
-        dialer.hear(List.of(new Pong(now.nanos(), wall), new Pong(now.nanos(), wall)));
+        dialer.receive(List.of(new Pong(now.nanos(), wall), new Pong(now.nanos(), wall)));
         assertThat(dialer.link.isUp()).isTrue();
-        dialer.hear(List.of(new Pong(now.nanos(), wall)));
+        dialer.receive(List.of(new Pong(now.nanos(), wall)));
 
         assertThat(dialer.cause).isEqualTo(Cause.CLOCK);
     }
 
     @Test
-    void whoSpeaksTooOftenIsRefused() {
-        End dialer = dialer("a", KNOWN);
-        End acceptor = acceptor("b", KNOWN);
-        shake(dialer, acceptor);
+    void excessiveFrameRateIsRejected() {
+        End dialer = dialer("a", SHARED_SECRET);
+        End acceptor = acceptor("b", SHARED_SECRET);
+        handshake(dialer, acceptor);
         int handshakeFrames = 2;
 
         for (int i = handshakeFrames; i < LinkLimits.FRAMES_PER_SECOND; i++) {
-            acceptor.hear(List.of(new Ping(i)));
+            acceptor.receive(List.of(new Ping(i)));
         }
         assertThat(acceptor.link.isUp()).isTrue();
-        acceptor.hear(List.of(new Ping(0)));
+        acceptor.receive(List.of(new Ping(0)));
 
         assertThat(acceptor.cause).isEqualTo(Cause.TOO_MANY);
-        assertThat(acceptor.say()).singleElement().asString().contains("more than 100000 frames");
+        assertThat(acceptor.outgoing()).singleElement().asString().contains("more than 100000 frames");
     }
 
     // ---- ends
@@ -307,33 +307,33 @@ class HandshakeTests {
     }
 
     /** Returns an end that has reached the given state through a valid handshake. */
-    private End in(LinkState state) {
+    private End endInState(LinkState state) {
         boolean isDialer = state == LinkState.GREETED || state == LinkState.PROVED;
-        End dialer = dialer("a", KNOWN);
-        End acceptor = acceptor("b", KNOWN);
+        End dialer = dialer("a", SHARED_SECRET);
+        End acceptor = acceptor("b", SHARED_SECRET);
         switch (state) {
             case OPENING -> {
-                return new End("", identity("b", Secret.of(KNOWN), List.of(1)));
+                return new End("", identity("b", Secret.of(SHARED_SECRET), List.of(1)));
             }
             case PROVED -> {
-                acceptor.hear(dialer.say());
-                dialer.hear(acceptor.say());
+                acceptor.receive(dialer.outgoing());
+                dialer.receive(acceptor.outgoing());
             }
-            case WELCOMED -> acceptor.hear(dialer.say());
-            case UP -> shake(dialer, acceptor);
+            case WELCOMED -> acceptor.receive(dialer.outgoing());
+            case UP -> handshake(dialer, acceptor);
             case CLOSED -> acceptor.link.closed("on purpose");
             default -> {}
         }
         End end = isDialer ? dialer : acceptor;
-        end.say();
+        end.outgoing();
         return end;
     }
 
-    private static void shake(End dialer, End acceptor) {
-        acceptor.hear(dialer.say());
-        dialer.hear(acceptor.say());
-        acceptor.hear(dialer.say());
-        dialer.hear(acceptor.say());
+    private static void handshake(End dialer, End acceptor) {
+        acceptor.receive(dialer.outgoing());
+        dialer.receive(acceptor.outgoing());
+        acceptor.receive(dialer.outgoing());
+        dialer.receive(acceptor.outgoing());
     }
 
     private End dialer(String node, String secret) {
@@ -345,7 +345,7 @@ class HandshakeTests {
     }
 
     private static LinkIdentity identity(String node, @Nullable Secret secret, List<Integer> versions) {
-        int[] drawn = {node.hashCode()};
+        int[] nonceCounter = {node.hashCode()};
         return new LinkIdentity(
                 new ProcessId(node, 1),
                 "tests",
@@ -353,7 +353,7 @@ class HandshakeTests {
                 secret,
                 versions,
                 Duration.ofSeconds(1),
-                () -> node + System.identityHashCode(drawn) + drawn[0]++,
+                () -> node + System.identityHashCode(nonceCounter) + nonceCounter[0]++,
                 null,
                 null,
                 List.of());
@@ -365,25 +365,25 @@ class HandshakeTests {
         private final List<Message> delivered = new ArrayList<>();
         private @Nullable Cause cause;
         private String reason = "";
-        private Duration clockOff = Duration.ZERO;
+        private Duration clockOffset = Duration.ZERO;
 
-        End(String expected, LinkIdentity own, boolean certified) {
-            this(expected, own);
+        End(String expected, LinkIdentity identity, boolean certified) {
+            this(expected, identity);
             link.opened(certified, now);
         }
 
         /** Creates an end that is not open yet. */
-        End(String expected, LinkIdentity own) {
-            link = new Link(expected, own, this, now);
+        End(String expected, LinkIdentity identity) {
+            link = new Link(expected, identity, this, now);
         }
 
-        List<Frame> say() {
+        List<Frame> outgoing() {
             return link.next();
         }
 
-        void hear(List<Frame> frames) {
-            Moment here = new Moment(now.nanos(), now.micros() + clockOff.toNanos() / 1_000);
-            frames.forEach(frame -> link.received(List.of(frame), here));
+        void receive(List<Frame> frames) {
+            Moment localTime = new Moment(now.nanos(), now.micros() + clockOffset.toNanos() / 1_000);
+            frames.forEach(frame -> link.received(List.of(frame), localTime));
         }
 
         @Override
@@ -398,9 +398,9 @@ class HandshakeTests {
         }
 
         @Override
-        public void ended(@Nullable Cause why, String inWords, boolean said) {
-            cause = why;
-            reason = inWords;
+        public void ended(@Nullable Cause endCause, String description, boolean wasSent) {
+            cause = endCause;
+            reason = description;
         }
     }
 }

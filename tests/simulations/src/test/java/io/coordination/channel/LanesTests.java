@@ -21,7 +21,7 @@ class LanesTests {
     private final SimulatedChannels network = new SimulatedChannels();
 
     @Test
-    void controlIsNotBehindMoreThanAWindowOfData() {
+    void controlWaitsForAtMostOneWindowOfData() {
         PeerChannel a = channel("a");
         PeerChannel b = channel("b");
         List<Long> arrivals = new ArrayList<>();
@@ -34,11 +34,11 @@ class LanesTests {
             }
         });
         link(a, b);
-        int megabytes = 0;
+        int totalBytes = 0;
         while (a.send("b", Lane.DATA, TALK, LARGE)) {
-            megabytes += Body.LONGEST;
+            totalBytes += Body.LONGEST;
         }
-        assertThat(megabytes).isGreaterThan(3_000_000);
+        assertThat(totalBytes).isGreaterThan(3_000_000);
 
         // One window and one batch at 100 MB/s, plus the network delay.
         long bound = (2L * Body.LONGEST + 3 * 32_768) * 10 + 2 * SimulatedChannels.DELAY.toNanos();
@@ -50,13 +50,13 @@ class LanesTests {
             assertThat(arrivals.get(before) - sent.nanos()).isLessThan(bound);
         }
         assertThat(a.waiting(Lane.DATA)).as("data is still queued").isPositive();
-        int all = megabytes / Body.LONGEST;
-        network.await("all data", () -> data[0] == all);
+        int totalMessages = totalBytes / Body.LONGEST;
+        network.await("all data", () -> data[0] == totalMessages);
         assertThat(a.waiting(Lane.DATA)).isZero();
     }
 
     @Test
-    void bothLanesAreBoundedWhileTheOtherEndTakesNothing() {
+    void lanesAreBoundedWhileRemoteEndDoesNotRead() {
         PeerChannel a = channel("a");
         PeerChannel b = channel("b");
         b.receive(TALK, (from, body) -> {});
@@ -64,10 +64,10 @@ class LanesTests {
         network.network.unplug("b");
 
         for (Lane lane : Lane.values()) {
-            int taken = 0;
+            int accepted = 0;
             while (a.send("b", lane, TALK, LARGE)) {
-                taken++;
-                assertThat(taken).as("messages accepted").isLessThan(1_000);
+                accepted++;
+                assertThat(accepted).as("messages accepted").isLessThan(1_000);
             }
             assertThat(a.counts().dropped(lane)).isEqualTo(1);
         }

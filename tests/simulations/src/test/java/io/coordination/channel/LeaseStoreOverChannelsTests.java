@@ -26,7 +26,7 @@ class LeaseStoreOverChannelsTests extends LeaseStoreContract {
     }
 
     @Test
-    void aReleaseDoesNotWaitForVotersWithoutALink() {
+    void releaseDoesNotWaitForUnlinkedVoters() {
         ChannelPeers peers = new ChannelPeers();
         Resource seat = Resource.named("seat");
         ProcessId owner = new ProcessId("a", 1);

@@ -36,14 +36,14 @@ class LinkFuzzTests {
     private final Moment start = new Moment(1_000_000, 1_700_000_000_000_000L);
 
     @Test
-    void strangersNeverComeUpAndNothingIsThrown() {
+    void linkNeverComesUpWithoutTheSecret() {
         int refused = 0;
         for (int seed = 0; seed < CONVERSATIONS; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
             Stranger stranger = new Stranger(random);
             boolean isDialer = random.nextBoolean();
             Owner owner = new Owner();
-            Link link = new Link(isDialer ? "b" : "", own(isDialer ? "a" : "b"), owner, start);
+            Link link = new Link(isDialer ? "b" : "", identity(isDialer ? "a" : "b"), owner, start);
             if (random.nextInt(10) > 0) {
                 link.opened(false, start);
             }
@@ -62,14 +62,14 @@ class LinkFuzzTests {
     }
 
     @Test
-    void aMemberThatSaysAnythingIsHeardOrRefused() {
+    void randomFramesOnOpenLinkAreAcceptedOrRejected() {
         int refused = 0;
-        int heard = 0;
+        int accepted = 0;
         for (int seed = 0; seed < CONVERSATIONS; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
             Owner owner = new Owner();
-            Link acceptor = new Link("", own("b"), owner, start);
-            Link dialer = new Link("b", own("a"), new Owner(), start);
+            Link acceptor = new Link("", identity("b"), owner, start);
+            Link dialer = new Link("b", identity("a"), new Owner(), start);
             acceptor.opened(false, start);
             dialer.opened(false, start);
             dialer.next().forEach(frame -> acceptor.received(List.of(frame), start));
@@ -83,14 +83,14 @@ class LinkFuzzTests {
                 assertThat(acceptor.next()).as("outgoing frames, seed " + seed).hasSizeLessThan(4);
             }
             refused += acceptor.isClosed() ? 1 : 0;
-            heard += owner.delivered > 0 ? 1 : 0;
+            accepted += owner.delivered > 0 ? 1 : 0;
         }
         assertThat(refused).isPositive();
-        assertThat(heard).isPositive();
+        assertThat(accepted).isPositive();
     }
 
-    private static LinkIdentity own(String node) {
-        int[] drawn = {0};
+    private static LinkIdentity identity(String node) {
+        int[] nonceCounter = {0};
         return new LinkIdentity(
                 new ProcessId(node, 1),
                 "tests",
@@ -98,7 +98,7 @@ class LinkFuzzTests {
                 SECRET,
                 List.of(1),
                 Duration.ofSeconds(1),
-                () -> "nonce " + drawn[0]++,
+                () -> "nonce " + nonceCounter[0]++,
                 null,
                 null,
                 List.of());
@@ -175,6 +175,6 @@ class LinkFuzzTests {
         }
 
         @Override
-        public void ended(@Nullable Cause cause, String reason, boolean said) {}
+        public void ended(@Nullable Cause cause, String reason, boolean wasSent) {}
     }
 }

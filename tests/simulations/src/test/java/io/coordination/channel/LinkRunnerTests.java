@@ -25,13 +25,13 @@ class LinkRunnerTests {
         private boolean holdsNext;
         private Runnable held = () -> {};
         private int writes;
-        private int inside;
-        private int mostInside;
+        private int depth;
+        private int maxDepth;
 
         @Override
         public void write(List<Frame> batch, Runnable written) {
             writes++;
-            mostInside = Math.max(mostInside, ++inside);
+            maxDepth = Math.max(maxDepth, ++depth);
             frames.addAll(batch);
             if (holdsNext) {
                 holdsNext = false;
@@ -39,7 +39,7 @@ class LinkRunnerTests {
             } else {
                 written.run();
             }
-            inside--;
+            depth--;
         }
 
         @Override
@@ -56,7 +56,7 @@ class LinkRunnerTests {
         }
     }
 
-    static final class Ignoring implements Link.Listener {
+    static final class NoOpListener implements Link.Listener {
 
         @Override
         public void admit(ProcessId process) {}
@@ -68,7 +68,7 @@ class LinkRunnerTests {
         public void messages(List<Frame.Message> messages) {}
 
         @Override
-        public void ended(@Nullable Cause cause, String reason, boolean said) {}
+        public void ended(@Nullable Cause cause, String reason, boolean wasSent) {}
     }
 
     private LinkRunner link(String self, String dialed) {
@@ -83,53 +83,53 @@ class LinkRunnerTests {
                 null,
                 null,
                 List.of());
-        return new LinkRunner(dialed, link -> new Ignoring(), identity, time);
+        return new LinkRunner(dialed, link -> new NoOpListener(), identity, time);
     }
 
     @Test
-    void aPingDoesNotOvertakeTheEndOfTheHandshake() {
+    void pingDoesNotOvertakeEndOfHandshake() {
         TestPipe pipe = new TestPipe();
-        TestPipe back = new TestPipe();
+        TestPipe returnPipe = new TestPipe();
         LinkRunner dialer = link("a", "b");
         LinkRunner acceptor = link("b", "");
         dialer.opened(pipe);
-        acceptor.opened(back);
-        back.holdsNext = true;
+        acceptor.opened(returnPipe);
+        returnPipe.holdsNext = true;
         acceptor.received(pipe.frames.remove());
-        dialer.received(back.frames.remove());
+        dialer.received(returnPipe.frames.remove());
         acceptor.received(pipe.frames.remove());
 
         acceptor.tick();
-        back.held.run();
+        returnPipe.held.run();
 
-        assertThat(back.frames).hasExactlyElementsOfTypes(Frame.Accepted.class, Frame.Ping.class);
+        assertThat(returnPipe.frames).hasExactlyElementsOfTypes(Frame.Accepted.class, Frame.Ping.class);
     }
 
     @Test
-    void writesThatAreDoneAtOnceFollowOneAnotherAndDoNotNest() {
+    void synchronousWritesDoNotNest() {
         TestPipe pipe = new TestPipe();
-        TestPipe back = new TestPipe();
+        TestPipe returnPipe = new TestPipe();
         LinkRunner dialer = link("a", "b");
         LinkRunner acceptor = link("b", "");
         dialer.opened(pipe);
-        acceptor.opened(back);
-        while (!pipe.frames.isEmpty() || !back.frames.isEmpty()) {
+        acceptor.opened(returnPipe);
+        while (!pipe.frames.isEmpty() || !returnPipe.frames.isEmpty()) {
             List.copyOf(pipe.frames).forEach(frame -> acceptor.received(pipe.frames.remove()));
-            List.copyOf(back.frames).forEach(frame -> dialer.received(back.frames.remove()));
+            List.copyOf(returnPipe.frames).forEach(frame -> dialer.received(returnPipe.frames.remove()));
         }
 
         pipe.writes = 0;
         pipe.holdsNext = true;
-        List<Boolean> taken = new ArrayList<>();
+        List<Boolean> accepted = new ArrayList<>();
         for (int i = 0; i < 60; i++) {
-            taken.add(dialer.offer(Lane.CONTROL, new Destination("talk"), Body.of(new byte[LARGE])));
+            accepted.add(dialer.offer(Lane.CONTROL, new Destination("talk"), Body.of(new byte[LARGE])));
         }
-        assertThat(taken).containsOnly(true);
+        assertThat(accepted).containsOnly(true);
         assertThat(pipe.writes).as("while the first write is in flight").isEqualTo(1);
         pipe.held.run();
 
         assertThat(pipe.frames).hasSize(60);
         assertThat(pipe.writes).as("the first alone, then four at a time").isEqualTo(16);
-        assertThat(pipe.mostInside).isEqualTo(1);
+        assertThat(pipe.maxDepth).isEqualTo(1);
     }
 }

@@ -43,7 +43,7 @@ class LoopbackChannelTests extends ChannelContract {
             }
 
             @Override
-            public void await(String what, BooleanSupplier condition) {
+            public void await(String description, BooleanSupplier condition) {
                 while (!condition.getAsBoolean()) {
                     LockSupport.parkNanos(1_000_000);
                 }

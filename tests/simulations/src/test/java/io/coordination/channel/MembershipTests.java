@@ -16,43 +16,43 @@ import org.junit.jupiter.api.Test;
 class MembershipTests {
 
     private final SimulatedChannels network = new SimulatedChannels();
-    private final List<String> news = new ArrayList<>();
+    private final List<String> changes = new ArrayList<>();
 
     @Test
-    void whoFallsSilentIsSuspectedThenGoneAndComesBack() {
+    void unresponsiveInstanceIsSuspectedThenGoneThenUp() {
         PeerChannel a = started("a", 1);
         PeerChannel b = started("b", 1);
-        Channel.Subscription unused = a.watch(this::note);
-        untilUp(a);
-        news.clear();
+        Channel.Subscription unused = a.watch(this::recordChange);
+        awaitUp(a);
+        changes.clear();
 
         network.network.unplug("b");
-        long silent = network.time.now().nanos();
+        long unpluggedAt = network.time.now().nanos();
         network.await("suspicion", () -> state(a) == MemberState.SUSPECTED);
-        assertThat(since(silent))
+        assertThat(since(unpluggedAt))
                 .isBetween(
                         LinkLimits.SUSPECTED_AFTER.minus(LinkLimits.PING_INTERVAL),
                         LinkLimits.SUSPECTED_AFTER.plus(LinkLimits.PING_INTERVAL));
         network.await("gone", () -> state(a) == MemberState.GONE);
-        assertThat(since(silent))
+        assertThat(since(unpluggedAt))
                 .isBetween(
                         LinkLimits.GONE_AFTER,
                         LinkLimits.GONE_AFTER.multipliedBy(2).plus(LinkLimits.PING_INTERVAL));
 
         network.network.plugIn("b");
-        untilUp(a);
-        assertThat(news).containsExactly("b/1 SUSPECTED", "b/1 GONE", "b/1 UP");
+        awaitUp(a);
+        assertThat(changes).containsExactly("b/1 SUSPECTED", "b/1 GONE", "b/1 UP");
     }
 
     @Test
-    void eachEndKnowsTheReceiversOfTheOther() {
+    void eachEndKnowsTheRemoteReceivers() {
         Destination extra = new Destination("extra");
         PeerChannel a = channel("a", 1, "a");
         a.receive(extra, (from, body) -> {});
         a.start();
         try (a) {
             PeerChannel b = started("b", 1);
-            untilUp(a);
+            awaitUp(a);
 
             assertThat(b.hasReceiver("a", extra)).isTrue();
             assertThat(b.hasReceiver("a", new Destination("other"))).isFalse();
@@ -61,7 +61,7 @@ class MembershipTests {
     }
 
     @Test
-    void changesThatFollowEachOtherCloselyDoNotPostponeDialing() {
+    void frequentDiscoveryUpdatesDoNotPostponeDialing() {
         PeerChannel a = new PeerChannelBuilder(
                         new ProcessId("a", 1), network.transport("a"), network.time(), network.scheduler())
                 .discovering(() -> {})
@@ -77,44 +77,44 @@ class MembershipTests {
     }
 
     @Test
-    void whoseLinkBreaksIsSuspectedAndUpAgainWithoutBeingGone() {
+    void brokenLinkIsRestoredWithoutReportingGone() {
         PeerChannel a = started("a", 1);
         PeerChannel b = started("b", 1);
-        untilUp(a);
-        Channel.Subscription unused = a.watch(this::note);
+        awaitUp(a);
+        Channel.Subscription unused = a.watch(this::recordChange);
 
         network.breakPipes("b");
-        untilUp(a);
+        awaitUp(a);
         network.await("a new link", () -> a.counts().opened() == 2);
 
-        assertThat(news).containsExactly("b/1 SUSPECTED", "b/1 UP");
+        assertThat(changes).containsExactly("b/1 SUSPECTED", "b/1 UP");
     }
 
     @Test
-    void aProcessThatDiedIsReplacedByItsSuccessorAsSoonAsItsLinkIsClosed() {
+    void successorReplacesProcessOnceItsLinkCloses() {
         PeerChannel a = started("a", 1);
         PeerChannel b = started("b", 1);
-        untilUp(a);
-        untilUp(b);
+        awaitUp(a);
+        awaitUp(b);
 
         network.breakPipes("b");
-        long died = network.time.now().nanos();
+        long diedAt = network.time.now().nanos();
         PeerChannel successor = started("b", 2);
         network.await(
                 "the successor", () -> new ProcessId("b", 2).equals(member(a).process()));
 
-        assertThat(since(died)).isLessThan(Duration.ofSeconds(1));
-        untilUp(successor);
+        assertThat(since(diedAt)).isLessThan(Duration.ofSeconds(1));
+        awaitUp(successor);
     }
 
     @Test
-    void aProcessThatDiedWithoutAWordIsReplacedOnceItNoLongerAnswers() {
+    void successorReplacesUnresponsiveProcess() {
         PeerChannel hub = started("a", 1);
         PeerChannel worker = started("worker", 1);
-        untilUp(worker);
+        awaitUp(worker);
         // Its machine is gone, so the hub's end of the link stays open.
         network.network.unplug("worker");
-        long died = network.time.now().nanos();
+        long diedAt = network.time.now().nanos();
         PeerChannel successor = channel("worker", 2, "elsewhere");
         successor.start();
 
@@ -122,27 +122,27 @@ class MembershipTests {
                 "the successor",
                 () -> hub.members().stream().anyMatch(member -> new ProcessId("worker", 2).equals(member.process())));
 
-        assertThat(since(died))
+        assertThat(since(diedAt))
                 .isBetween(
                         LinkLimits.SUSPECTED_AFTER.minus(LinkLimits.PING_INTERVAL),
-                        LinkLimits.SUSPECTED_AFTER.plus(LinkLimits.LONGEST_RETRY));
+                        LinkLimits.SUSPECTED_AFTER.plus(LinkLimits.MAX_RETRY_DELAY));
     }
 
     @Test
-    void pausesBetweenDialsGrowAndStayBounded() {
+    void dialBackoffGrowsAndIsBounded() {
         PeerChannel a = started("a", 1);
         network.time.advance(Duration.ofMinutes(1));
         long afterOneMinute = a.counts().dialFailures();
         network.time.advance(Duration.ofMinutes(1));
-        long inTheSecond = a.counts().dialFailures() - afterOneMinute;
+        long inSecondMinute = a.counts().dialFailures() - afterOneMinute;
 
         // Two instances to dial, at intervals of 1.5 to 3 s
-        assertThat(inTheSecond).isBetween(2 * 60_000L / 3_000, 2 * 60_000L / 1_500);
-        assertThat(afterOneMinute).isGreaterThan(inTheSecond);
+        assertThat(inSecondMinute).isBetween(2 * 60_000L / 3_000, 2 * 60_000L / 1_500);
+        assertThat(afterOneMinute).isGreaterThan(inSecondMinute);
     }
 
     @Test
-    void oneThatIsNotInItsOwnListDialsOneThatHasItInItsList() {
+    void instanceMissingFromItsOwnListStillDials() {
         Map<String, URI> onlyB = Map.of("b", URI.create("memory://b"), "x", URI.create("memory://x"));
         PeerChannel b = started("b", 1);
         PeerChannel a = builder("a", 1, "a").members(onlyB).build();
@@ -156,7 +156,7 @@ class MembershipTests {
     }
 
     @Test
-    void aVoterThatStartsDoesNotWaitUntilItIsDialed() {
+    void startingVoterDoesNotWaitToBeDialed() {
         PeerChannel a = started("a", 1);
         network.time.advance(Duration.ofMinutes(1));
         for (int incarnation = 1; incarnation <= 5; incarnation++) {
@@ -169,43 +169,43 @@ class MembershipTests {
     }
 
     @Test
-    void votersThatDialEachOtherAtOnceKeepOneLink() {
+    void simultaneousDialsResultInOneLink() {
         PeerChannel b = started("b", 1);
         network.time.advance(LinkLimits.DIAL_BACK_AFTER.minusNanos(1));
         PeerChannel a = started("a", 1);
-        network.time.advance(LinkLimits.FIRST_RETRY.dividedBy(3));
+        network.time.advance(LinkLimits.INITIAL_RETRY_DELAY.dividedBy(3));
         assertThat(List.of(state(a), state(b))).containsOnly(MemberState.UP);
-        Channel.Subscription unused = a.watch(this::note);
+        Channel.Subscription unused = a.watch(this::recordChange);
         network.time.advance(Duration.ofMinutes(1));
-        assertThat(news).isEmpty();
+        assertThat(changes).isEmpty();
     }
 
     @Test
-    void aWorkerWithoutLinksFindsTheFirstVoterSoon() {
+    void workerWithoutLinksFindsFirstVoterQuickly() {
         PeerChannel worker = started("worker", 1);
         for (int incarnation = 1; incarnation <= 5; incarnation++) {
             network.time.advance(Duration.ofMinutes(1));
             PeerChannel a = started("a", incarnation);
-            network.time.advance(LinkLimits.LONGEST_RETRY_WITHOUT_LINKS.plusMillis(100));
+            network.time.advance(LinkLimits.MAX_RETRY_DELAY_WITHOUT_LINKS.plusMillis(100));
             assertThat(state(worker)).isEqualTo(MemberState.UP);
             a.close();
         }
     }
 
     @Test
-    void aVoterIsAloneOnlyAfterItHasDialedInVain() {
+    void voterIsAloneOnlyAfterDialsFail() {
         PeerChannel c = started("c", 1);
         assertThat(c.isAlone()).isFalse();
         network.await("alone", c::isAlone);
         PeerChannel a = started("a", 1);
-        untilUp(c);
+        awaitUp(c);
         assertThat(c.isAlone()).isFalse();
         a.close();
         network.await("alone again", c::isAlone);
     }
 
     @Test
-    void aVoterThatIsRefusedIsNotAlone() {
+    void rejectedVoterIsNotAlone() {
         started("a", 1);
         PeerChannel b = builder("b", 1, "b").cluster("another").build();
         b.start();
@@ -214,10 +214,10 @@ class MembershipTests {
     }
 
     @Test
-    void onlyAShutdownCountsAsANormalStop() {
+    void onlyShutdownCountsAsNormalStop() {
         PeerChannel a = started("a", 1);
         PeerChannel b = started("b", 1);
-        untilUp(a);
+        awaitUp(a);
         List<ProcessId> stopped = new ArrayList<>();
         Channel.Subscription unused =
                 a.watch(change -> Optional.ofNullable(change.stopped()).ifPresent(stopped::add));
@@ -229,11 +229,11 @@ class MembershipTests {
     }
 
     @Test
-    void workersThatAreGoneAreForgotten() {
+    void departedWorkersAreRemoved() {
         PeerChannel a = started("a", 1);
         for (int i = 0; i < 20; i++) {
             PeerChannel worker = started("worker-" + i, 1);
-            untilUp(worker);
+            awaitUp(worker);
             worker.close();
         }
         network.await("forgotten", () -> a.members().size() == 2);
@@ -241,9 +241,9 @@ class MembershipTests {
         assertThat(a.members()).extracting(Member::node).containsExactly("b", "c");
     }
 
-    private void note(MemberChange change) {
+    private void recordChange(MemberChange change) {
         if (change.now().node().equals("b")) {
-            news.add(change.now().process() + " " + change.now().state());
+            changes.add(change.now().process() + " " + change.now().state());
         }
     }
 
@@ -251,7 +251,7 @@ class MembershipTests {
         return Duration.ofNanos(network.time.now().nanos() - nanos);
     }
 
-    private void untilUp(PeerChannel from) {
+    private void awaitUp(PeerChannel from) {
         network.await("up", () -> state(from) == MemberState.UP);
     }
 
@@ -269,15 +269,15 @@ class MembershipTests {
         return channel;
     }
 
-    private PeerChannel channel(String node, long incarnation, String place) {
-        return builder(node, incarnation, place).build();
+    private PeerChannel channel(String node, long incarnation, String host) {
+        return builder(node, incarnation, host).build();
     }
 
-    private PeerChannelBuilder builder(String node, long incarnation, String place) {
+    private PeerChannelBuilder builder(String node, long incarnation, String host) {
         Map<String, URI> members = new TreeMap<>();
         List.of("a", "b", "c").forEach(name -> members.put(name, network.address(name)));
         return new PeerChannelBuilder(
-                        new ProcessId(node, incarnation), network.transport(place), network.time(), network.scheduler())
+                        new ProcessId(node, incarnation), network.transport(host), network.time(), network.scheduler())
                 .members(members)
                 .secret(Secret.of("a secret for tests only"));
     }

@@ -32,13 +32,13 @@ class OutgoingTests {
      * would wait for the process.
      */
     @Test
-    void dataThatWaitsLeavesBeforeTheGoodbyeAsFarAsTheWindowAllows() {
+    void queuedDataIsSentBeforeGoodbyeUpToWindow() {
         Destination messages = new Destination("messages");
         for (int i = 0; i < 10; i++) {
             dialer.offer(Lane.DATA, messages, Body.of(new byte[60_000]));
         }
 
-        dialer.goodbye("it is shutting down.");
+        dialer.closeGracefully("it is shutting down.");
 
         List<Frame> last = new ArrayList<>(dialer.next());
         last.addAll(dialer.next());
@@ -51,7 +51,7 @@ class OutgoingTests {
 
     /** A remote end that pings without reading must not make the queue grow. */
     @Test
-    void ofPingsAndPongsOnlyTheLatestWaits() {
+    void onlyLatestPingAndPongAreQueued() {
         Moment now = START;
         for (int i = 1; i <= 100; i++) {
             now = new Moment(i * LinkLimits.PING_INTERVAL.toNanos(), i);
@@ -75,7 +75,7 @@ class OutgoingTests {
                 null,
                 null,
                 List.of());
-        Link link = new Link(dialed, identity, new LinkRunnerTests.Ignoring(), START);
+        Link link = new Link(dialed, identity, new LinkRunnerTests.NoOpListener(), START);
         link.opened(true, START);
         return link;
     }

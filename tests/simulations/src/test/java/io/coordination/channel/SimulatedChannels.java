@@ -17,7 +17,7 @@ final class SimulatedChannels implements ChannelsUnderTest {
     static final Duration DELAY = Duration.ofMillis(1);
 
     private static final Duration STEP = Duration.ofMillis(1);
-    private static final int MOST_STEPS = 60_000;
+    private static final int MAX_STEPS = 60_000;
 
     final VirtualTime time = new VirtualTime();
     final InMemoryNetwork network;
@@ -51,9 +51,9 @@ final class SimulatedChannels implements ChannelsUnderTest {
     }
 
     @Override
-    public void await(String what, BooleanSupplier condition) {
+    public void await(String description, BooleanSupplier condition) {
         for (int step = 0; !condition.getAsBoolean(); step++) {
-            assertThat(step).as("waiting: " + what).isLessThan(MOST_STEPS);
+            assertThat(step).as("waiting: " + description).isLessThan(MAX_STEPS);
             time.advance(STEP);
         }
     }

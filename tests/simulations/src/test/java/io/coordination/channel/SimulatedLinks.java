@@ -22,8 +22,8 @@ public final class SimulatedLinks {
     private final VirtualTime time;
     private final SplittableRandom random;
     private final double loss;
-    private final double doubling;
-    private final double fullness;
+    private final double duplication;
+    private final double backpressureRate;
     private final boolean reorders;
     private final Map<String, End> ends = new TreeMap<>();
     private final Map<String, Long> cut = new HashMap<>();
@@ -33,7 +33,7 @@ public final class SimulatedLinks {
     public long bytes;
 
     /** Selects additional messages to lose. */
-    public Loss losing = (from, to, message) -> false;
+    public Loss extraLoss = (from, to, message) -> false;
 
     /** Whether any link has ever been cut. */
     public boolean wereCut;
@@ -42,14 +42,14 @@ public final class SimulatedLinks {
     public boolean areDiscovered;
 
     /** Whether an end without links reports that it is alone. */
-    public boolean knowWhenAlone;
+    public boolean reportsAlone;
 
-    public SimulatedLinks(VirtualTime time, SplittableRandom random, double loss, double doubling, double fullness) {
+    public SimulatedLinks(VirtualTime time, SplittableRandom random, double loss, double duplication, double backpressureRate) {
         this.time = time;
         this.random = random;
         this.loss = loss;
-        this.doubling = doubling;
-        this.fullness = fullness;
+        this.duplication = duplication;
+        this.backpressureRate = backpressureRate;
         this.reorders = random.nextBoolean();
     }
 
@@ -75,8 +75,8 @@ public final class SimulatedLinks {
     public void connect(End end) {
         for (End other : List.copyOf(ends.values())) {
             if (other != end && areLinked(end, other)) {
-                end.tell(other, MemberState.UP);
-                other.tell(end, MemberState.UP);
+                end.notifyChange(other, MemberState.UP);
+                other.notifyChange(end, MemberState.UP);
             }
         }
     }
@@ -87,7 +87,7 @@ public final class SimulatedLinks {
                 ends.values().stream().filter(other -> areLinked(end, other)).toList();
         end.goneAt = time.now().nanos();
         end.cutWhenGone = Map.copyOf(cut);
-        wereLinked.forEach(other -> other.tell(end, MemberState.SUSPECTED));
+        wereLinked.forEach(other -> other.notifyChange(end, MemberState.SUSPECTED));
     }
 
     /** Leaves, and notifies the linked processes that this is a normal stop. */
@@ -96,19 +96,19 @@ public final class SimulatedLinks {
                 .filter(other -> other != end && areLinked(end, other))
                 .toList();
         leave(end);
-        wereLinked.forEach(other -> other.tell(end, MemberState.GONE, LinkRefusedException.shutdownOf(end.process)));
+        wereLinked.forEach(other -> other.notifyChange(end, MemberState.GONE, LinkRefusedException.shutdownOf(end.process)));
     }
 
-    public void cut(String one, String other) {
-        if (!one.equals(other) && cut.putIfAbsent(key(one, other), time.now().nanos()) == null) {
+    public void cut(String first, String other) {
+        if (!first.equals(other) && cut.putIfAbsent(key(first, other), time.now().nanos()) == null) {
             wereCut = true;
-            tellBoth(one, other, MemberState.SUSPECTED);
+            notifyBoth(first, other, MemberState.SUSPECTED);
         }
     }
 
-    public void mend(String one, String other) {
-        if (cut.remove(key(one, other)) != null) {
-            tellBoth(one, other, MemberState.UP);
+    public void restore(String first, String other) {
+        if (cut.remove(key(first, other)) != null) {
+            notifyBoth(first, other, MemberState.UP);
         }
     }
 
@@ -116,44 +116,44 @@ public final class SimulatedLinks {
         healed = true;
         for (String link : List.copyOf(cut.keySet())) {
             String[] nodes = link.split("\\|");
-            mend(nodes[0], nodes[1]);
+            restore(nodes[0], nodes[1]);
         }
     }
 
-    private void tellBoth(String one, String other, MemberState state) {
-        End first = ends.get(one);
-        End second = ends.get(other);
-        if (first != null && second != null && !(first.isWorker && second.isWorker)) {
-            first.tell(second, state);
-            second.tell(first, state);
+    private void notifyBoth(String first, String other, MemberState state) {
+        End firstEnd = ends.get(first);
+        End secondEnd = ends.get(other);
+        if (firstEnd != null && secondEnd != null && !(firstEnd.isWorker && secondEnd.isWorker)) {
+            firstEnd.notifyChange(secondEnd, state);
+            secondEnd.notifyChange(firstEnd, state);
         }
     }
 
-    public boolean areLinked(End one, End other) {
-        return !one.isGone() && !other.isGone() && isOpen(one, other);
+    public boolean areLinked(End first, End other) {
+        return !first.isGone() && !other.isGone() && isOpen(first, other);
     }
 
-    private boolean isOpen(End one, End other) {
-        return !(one.isWorker && other.isWorker) && !cut.containsKey(key(one.process.nodeId(), other.process.nodeId()));
+    private boolean isOpen(End first, End other) {
+        return !(first.isWorker && other.isWorker) && !cut.containsKey(key(first.process.nodeId(), other.process.nodeId()));
     }
 
     /** Returns whether every message that was sent over an existing link arrives exactly once. */
     public boolean isReliable() {
-        return loss == 0 && fullness == 0;
+        return loss == 0 && backpressureRate == 0;
     }
 
     /** Returns how long two previously linked processes have been unlinked, or 0 if they are linked. */
-    public long apart(End one, End other) {
-        String link = key(one.process.nodeId(), other.process.nodeId());
-        long since = Math.min(one.goneAt, other.goneAt);
-        for (Map<String, Long> cuts : List.of(cut, one.cutWhenGone, other.cutWhenGone)) {
+    public long unlinkedNanos(End first, End other) {
+        String link = key(first.process.nodeId(), other.process.nodeId());
+        long since = Math.min(first.goneAt, other.goneAt);
+        for (Map<String, Long> cuts : List.of(cut, first.cutWhenGone, other.cutWhenGone)) {
             since = Math.min(since, cuts.getOrDefault(link, Long.MAX_VALUE));
         }
         return Math.max(0, time.now().nanos() - since);
     }
 
-    private static String key(String one, String other) {
-        return one.compareTo(other) < 0 ? one + "|" + other : other + "|" + one;
+    private static String key(String first, String other) {
+        return first.compareTo(other) < 0 ? first + "|" + other : other + "|" + first;
     }
 
     /** Decides which messages are lost. */
@@ -169,7 +169,7 @@ public final class SimulatedLinks {
         private final List<Consumer<? super MemberChange>> watchers = new ArrayList<>();
         private final Map<String, Member> members = new TreeMap<>();
         private final Map<Destination, Receiver> receivers = new HashMap<>();
-        private final Queue<Runnable> missed = new ArrayDeque<>();
+        private final Queue<Runnable> deferred = new ArrayDeque<>();
         private boolean isFrozen;
         private long goneAt = Long.MAX_VALUE;
         private Map<String, Long> cutWhenGone = Map.of();
@@ -188,11 +188,11 @@ public final class SimulatedLinks {
             return goneAt != Long.MAX_VALUE;
         }
 
-        private void tell(End other, MemberState state) {
-            tell(other, state, state == MemberState.UP ? null : "cut");
+        private void notifyChange(End other, MemberState state) {
+            notifyChange(other, state, state == MemberState.UP ? null : "cut");
         }
 
-        private void tell(End other, MemberState state, String problem) {
+        private void notifyChange(End other, MemberState state, String problem) {
             Member now = new Member(other.process.nodeId(), other.process, state, null, null, null, null, problem);
             Member before = members.put(other.process.nodeId(), now);
             Member known = before != null
@@ -220,13 +220,13 @@ public final class SimulatedLinks {
         }
 
         private void whenAwake(Runnable task) {
-            missed.add(task);
+            deferred.add(task);
             catchUp();
         }
 
         private void catchUp() {
-            while (!isFrozen && !missed.isEmpty()) {
-                missed.remove().run();
+            while (!isFrozen && !deferred.isEmpty()) {
+                deferred.remove().run();
             }
         }
 
@@ -236,16 +236,16 @@ public final class SimulatedLinks {
             if (to == null || !areLinked(this, to)) {
                 return false;
             }
-            if (!healed && random.nextDouble() < fullness) {
+            if (!healed && random.nextDouble() < backpressureRate) {
                 return false;
             }
             messages++;
             bytes += body.length();
-            if (!healed && random.nextDouble() < loss || losing.isLost(process, to.process, body)) {
+            if (!healed && random.nextDouble() < loss || extraLoss.isLost(process, to.process, body)) {
                 return true;
             }
             arriveLater(to, destination, body);
-            if (!healed && random.nextDouble() < doubling) {
+            if (!healed && random.nextDouble() < duplication) {
                 arriveLater(to, destination, body);
             }
             return true;
@@ -262,11 +262,11 @@ public final class SimulatedLinks {
                 lastArrival.put(link, at);
             }
             to.at(at, () -> {
-                Receiver receives = to.receivers.get(destination);
+                Receiver receiver = to.receivers.get(destination);
                 // A message may arrive after its sender has terminated.
-                if (receives != null && !to.isGone() && isOpen(this, to)) {
+                if (receiver != null && !to.isGone() && isOpen(this, to)) {
                     try {
-                        receives.received(process, body);
+                        receiver.received(process, body);
                     } catch (MalformedMessageException e) {
                         throw new AssertionError("No malformed message should be sent", e);
                     }
@@ -275,7 +275,7 @@ public final class SimulatedLinks {
         }
 
         /** Delivers an arbitrary message as if it came from another process. */
-        public void hand(ProcessId from, Body body) throws MalformedMessageException {
+        public void inject(ProcessId from, Body body) throws MalformedMessageException {
             receivers.get(new Destination("messages")).received(from, body);
         }
 
@@ -297,7 +297,7 @@ public final class SimulatedLinks {
 
         @Override
         public boolean isAlone() {
-            return knowWhenAlone && members.values().stream().noneMatch(member -> member.linked() != null);
+            return reportsAlone && members.values().stream().noneMatch(member -> member.linked() != null);
         }
 
         @Override

@@ -21,16 +21,16 @@ class ConnectionsTests {
 
     private static final Duration SECOND = Duration.ofSeconds(1);
 
-    private final Instances all = new Instances();
+    private final Instances instances = new Instances();
     private final StateManagers managers = StateManagers.builder()
-            .timeSource(all.time)
-            .scheduler(all.time)
+            .timeSource(instances.time)
+            .scheduler(instances.time)
             .workers(Runnable::run)
             .build();
 
     private record Member(Instance instance, ConnectionStateSynchronizer connections, List<DeadLetter> deadLetters) {
 
-        List<String> sees() {
+        List<String> statuses() {
             return connections.connections().stream()
                     .map(each -> each.owner().nodeId() + " " + each.name() + " " + each.state()
                             + (each.isSuspected() ? "?" : ""))
@@ -40,66 +40,66 @@ class ConnectionsTests {
 
     private Member start(String node) {
         List<DeadLetter> deadLetters = new ArrayList<>();
-        Instance instance = all.create(node, builder -> builder.deadLetters(deadLetters::add));
+        Instance instance = instances.create(node, builder -> builder.deadLetters(deadLetters::add));
         ConnectionStateSynchronizer connections = new ConnectionsBuilder(instance.self, instance.synchronizer, managers)
                 .channel(instance.end)
-                .timeSource(all.time)
-                .scheduler(all.time)
-                .workers(task -> all.time.at(all.time.now().nanos(), task))
+                .timeSource(instances.time)
+                .scheduler(instances.time)
+                .workers(task -> instances.time.at(instances.time.now().nanos(), task))
                 .build();
         connections.start();
         instance.start();
-        all.pass(SECOND.multipliedBy(3));
+        instances.pass(SECOND.multipliedBy(3));
         return new Member(instance, connections, deadLetters);
     }
 
     @Test
-    void allKnowHowTheConnectionsOfEachStand() throws InterruptedException {
+    void allInstancesSeeAllConnectionStates() throws InterruptedException {
         Member one = start("one");
         Member two = start("two");
         AtomicStateManager<ConnectionState, Void> bank = one.connections.register("bank");
         bank.transitionTo(ConnectionState.CONNECTING);
         bank.transitionTo(ConnectionState.CONNECTED);
-        all.pass(SECOND);
+        instances.pass(SECOND);
 
         assertThat(bank.transitionTo(ConnectionState.CONNECTING).status()).isEqualTo(TransitionStatus.NOT_PERMITTED);
-        assertThat(one.sees())
+        assertThat(one.statuses())
                 .containsExactly("one bank CONNECTED", "one instances CONNECTED", "two instances CONNECTED");
-        assertThat(two.sees())
+        assertThat(two.statuses())
                 .containsExactly("two instances CONNECTED", "one bank CONNECTED", "one instances CONNECTED");
-        assertThat(two.connections.connections().get(1)).satisfies(heard -> {
-            assertThat(heard.version()).isEqualTo(2);
-            assertThat(heard.age()).isBetween(Duration.ofMillis(900), SECOND);
+        assertThat(two.connections.connections().get(1)).satisfies(status -> {
+            assertThat(status.version()).isEqualTo(2);
+            assertThat(status.age()).isBetween(Duration.ofMillis(900), SECOND);
         });
-        assertThat(start("three").sees()).contains("one bank CONNECTED", "two instances CONNECTED");
+        assertThat(start("three").statuses()).contains("one bank CONNECTED", "two instances CONNECTED");
     }
 
     @Test
-    void whoIsCutOffIsSuspectedAndTellsItsLatestStateWhenItIsBack() throws InterruptedException {
+    void partitionedInstanceIsSuspectedAndCatchesUp() throws InterruptedException {
         Member one = start("one");
         Member two = start("two");
         AtomicStateManager<ConnectionState, Void> bank = one.connections.register("bank");
         bank.transitionTo(ConnectionState.CONNECTING);
-        all.pass(SECOND);
-        List<String> news = new ArrayList<>();
-        Object unused = two.connections.watch(status -> news.add(status.name() + " " + status.state()));
+        instances.pass(SECOND);
+        List<String> changes = new ArrayList<>();
+        Object unused = two.connections.watch(status -> changes.add(status.name() + " " + status.state()));
 
-        all.links.cut("one", "two");
+        instances.links.cut("one", "two");
         bank.transitionTo(ConnectionState.CONNECTED);
         bank.transitionTo(ConnectionState.RECONNECTING);
-        all.pass(SECOND);
-        assertThat(two.sees())
+        instances.pass(SECOND);
+        assertThat(two.statuses())
                 .containsExactly("two instances RECONNECTING", "one bank CONNECTING?", "one instances CONNECTED?");
 
-        all.links.mend("one", "two");
-        all.pass(SECOND.multipliedBy(5));
-        assertThat(two.sees())
+        instances.links.restore("one", "two");
+        instances.pass(SECOND.multipliedBy(5));
+        assertThat(two.statuses())
                 .containsExactly("two instances CONNECTED", "one bank RECONNECTING", "one instances CONNECTED");
-        assertThat(news).endsWith("instances CONNECTED").contains("bank RECONNECTING");
+        assertThat(changes).endsWith("instances CONNECTED").contains("bank RECONNECTING");
     }
 
     @Test
-    void whoClosesSaysSoAndWhatIsNoReportIsADeadLetter() {
+    void closeIsAnnouncedAndMalformedReportIsDeadLetter() {
         Member one = start("one");
         Member two = start("two");
         Object unused = one.instance.synchronizer.publish(
@@ -109,9 +109,9 @@ class ConnectionsTests {
         one.connections.register("bank");
 
         one.connections.close();
-        all.pass(Duration.ofMinutes(1));
+        instances.pass(Duration.ofMinutes(1));
 
-        assertThat(two.sees()).contains("one bank CLOSED", "one instances CLOSED");
+        assertThat(two.statuses()).contains("one bank CLOSED", "one instances CLOSED");
         assertThat(two.deadLetters).singleElement().satisfies(letter -> {
             assertThat(letter.topic()).isEqualTo(PublishedConnections.TOPIC);
             assertThat(letter.id().sender()).isEqualTo(one.instance.self);
@@ -121,7 +121,7 @@ class ConnectionsTests {
     }
 
     @Test
-    void namesAreOfTheirOwn() {
+    void duplicateAndInvalidNamesAreRejected() {
         Member one = start("one");
         one.connections.register("bank");
         assertThatIllegalArgumentException()
@@ -131,7 +131,7 @@ class ConnectionsTests {
     }
 
     @Test
-    void reportsAreReadAsTheyWereWritten() {
+    void reportsSurviveRoundTrip() {
         Report report = new Report(new ProcessId("node 1", 17), "bank of 2", 3, ConnectionState.FAILED);
         assertThat(Report.parse(report.toText())).isEqualTo(report);
         // The format of version 1, which must never change

@@ -124,7 +124,7 @@ final class DeadlockWalk {
         @Override
         public List<Wait> all() {
             return callers.stream()
-                    .filter(this::waitsLong)
+                    .filter(this::isInLongWait)
                     .map(caller -> caller.wait)
                     .toList();
         }
@@ -132,17 +132,17 @@ final class DeadlockWalk {
         @Override
         public List<Hold> holdsOf(Resource resource) {
             Caller holder = holders.get(resource);
-            return holder != null && waitsLong(holder) ? List.of(new Hold(resource, holder.wait)) : List.of();
+            return holder != null && isInLongWait(holder) ? List.of(new Hold(resource, holder.wait)) : List.of();
         }
 
-        private boolean waitsLong(Caller caller) {
+        private boolean isInLongWait(Caller caller) {
             return caller.instance == this && caller.isWaitLong;
         }
 
         @Override
         public void refuseVictim(Deadlock deadlock) {
             callers.stream()
-                    .filter(caller -> waitsLong(caller) && deadlock.victim().equals(caller.wait))
+                    .filter(caller -> isInLongWait(caller) && deadlock.victim().equals(caller.wait))
                     .findFirst()
                     .ifPresent(victim -> {
                         require(victim.wasDeadlocked, "a victim was never deadlocked");
@@ -174,10 +174,10 @@ final class DeadlockWalk {
         }
 
         void pause() {
-            after(random.nextInt(600), this::goOn);
+            after(random.nextInt(600), this::nextStep);
         }
 
-        private void goOn() {
+        private void nextStep() {
             long held = holders.values().stream().filter(this::equals).count();
             if (held > 0 && (isHealed || random.nextInt(4) < held)) {
                 releaseAll();
@@ -204,8 +204,8 @@ final class DeadlockWalk {
 
         private void block(List<Resource> wanted, boolean isHolder) {
             long deadline = time.micros() + instance.clockErrorMicros + random.nextLong(30_000_000);
-            Wait begun = new Wait(new Holder(instance.end.process, "worker"), waits++, deadline, wanted);
-            wait = begun;
+            Wait newWait = new Wait(new Holder(instance.end.process, "worker"), waits++, deadline, wanted);
+            wait = newWait;
             Set<Caller> deadlock = deadlockOf(this);
             if (!deadlock.isEmpty() && deadlock.stream().allMatch(member -> member.instance == instance)) {
                 // The lock manager refuses a purely local deadlock in the same way
@@ -217,13 +217,13 @@ final class DeadlockWalk {
                 member.wasRescued = false;
             }
             after(longWaitMillis, () -> {
-                if (isHolder && begun.equals(wait)) {
+                if (isHolder && newWait.equals(wait)) {
                     isWaitLong = true;
                     instance.listener.run();
                 }
             });
             after(random.nextInt(random.nextBoolean() ? 3_000 : 60_000), () -> {
-                if (!isHealed && begun.equals(wait)) {
+                if (!isHealed && newWait.equals(wait)) {
                     abandonedWaits++;
                     giveUp();
                 }

@@ -18,10 +18,10 @@ class DeadlockWalkTests {
     private static final int SEEDS = Integer.getInteger("walk.seeds", 200);
 
     @Test
-    void eachDeadlockIsBrokenWithOneVictimThatWasInIt() {
-        Long one = Long.getLong("walk.seed");
-        if (one != null) {
-            new DeadlockWalk(one).run();
+    void eachDeadlockIsBrokenWithExactlyOneVictim() {
+        Long singleSeed = Long.getLong("walk.seed");
+        if (singleSeed != null) {
+            new DeadlockWalk(singleSeed).run();
             return;
         }
         List<int[]> counts = LongStream.range(0, SEEDS)
@@ -42,8 +42,8 @@ class DeadlockWalkTests {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutations")
-    void aWeakenedRuleIsNoticed(Mutation mutation) {
-        mutation.assertNoticedWithin(1_000, seed -> new DeadlockWalk(seed).run());
+    void weakenedRuleIsDetected(Mutation mutation) {
+        mutation.assertDetectedWithin(1_000, seed -> new DeadlockWalk(seed).run());
     }
 
     static Stream<Mutation> mutations() {
@@ -51,7 +51,7 @@ class DeadlockWalkTests {
                 new Mutation(
                         "a deadlock needs no confirmation",
                         "a victim was never deadlocked",
-                        Mutant.of(KnownHolds.class, "return oldestQuestion > allKnownIn;", "return true;")),
+                        Mutant.of(KnownHolds.class, "return oldestRequestRound > allKnownRound;", "return true;")),
                 new Mutation(
                         "each instance chooses its own victim",
                         "a deadlock has a second victim",
@@ -62,6 +62,6 @@ class DeadlockWalkTests {
                 new Mutation(
                         "only a new long wait starts a round",
                         "a deadlock was not broken",
-                        Mutant.of(DeadlockDetector.class, "own.isEmpty() ? Alarm.NEVER : now + ROUND", "Alarm.NEVER")));
+                        Mutant.of(DeadlockDetector.class, "ownWaits.isEmpty() ? Alarm.NEVER : now + ROUND_INTERVAL", "Alarm.NEVER")));
     }
 }

@@ -29,46 +29,46 @@ class LinkSecurityMutationTests {
                                 type("tls.PinnedKey"),
                                 "!fingerprintOf(chain[0].getPublicKey()).equals(fingerprint)",
                                 "false"),
-                        tests -> tests.aReaderOfTheStoreCannotSpeakForACopy(true)),
+                        tests -> tests.storeReaderCannotImpersonateInstance(true)),
                 mutation(
                         "an impostor",
                         Mutant.of(
                                 type("channel.Handshake"),
                                 "contact.encryption() instanceof Encryption.Tls tls",
                                 "$0 && role == Role.DIALER"),
-                        tests -> tests.aReaderOfTheStoreCannotSpeakForACopy(false)),
+                        tests -> tests.storeReaderCannotImpersonateInstance(false)),
                 mutation(
                         "a forged frame",
-                        Mutant.of(type("channel.TlsCipher"), "&& !hasHeardInside", ""),
-                        tests -> tests.aForgedFrameOnlyBreaksTheLink(new Frame.Refused("gone"))),
+                        Mutant.of(type("channel.TlsCipher"), "&& !hasDecryptedData", ""),
+                        tests -> tests.forgedFrameOnlyBreaksTheLink(new Frame.Refused("gone"))),
                 mutation(
                         "a dead instance",
-                        Mutant.of(type("channel.Link"), "lastCounted = now.nanos(); }", "lastHeard = $0"),
-                        LinkSecurityTests::forgedFramesDoNotKeepADeadCopyAlive),
+                        Mutant.of(type("channel.Link"), "lastCountedAt = now.nanos(); }", "lastReceivedAt = $0"),
+                        LinkSecurityTests::forgedFramesDoNotKeepDeadInstanceAlive),
                 mutation(
                         "a downgrade",
-                        Mutant.of(type("channel.Handshake"), "theirs.fields().containsKey(Greeting.TLS)", "false"),
-                        LinkSecurityTests::twoNewCopiesRefuseTheLegacyCipherEvenIfTheirRegistrationsAskForIt),
+                        Mutant.of(type("channel.Handshake"), "remoteGreeting.fields().containsKey(Greeting.TLS)", "false"),
+                        LinkSecurityTests::newInstancesRefuseDowngradeToLegacyCipher),
                 mutation(
                         "instances with another secret",
                         Mutant.of(Contacts.class, "security.secret()", "null"),
-                        tests -> tests.aCopyWithASecretLinksOnlyWithCopiesThatKnowIt(null, true, false)),
+                        tests -> tests.instanceWithSecretLinksOnlyToInstancesWithSameSecret(null, true, false)),
                 mutation(
                         "an instance of release 0.2",
                         Mutant.of(type("channel.Handshake"), "&& !isCertified", "&& false"),
-                        tests -> tests.aCopyOfRelease02LinksOnlyIfTheOperatorAllowsIt(false, true, null, "")));
+                        tests -> tests.release02InstanceLinksOnlyIfAllowed(false, true, null, "")));
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutations")
-    void aWeakenedRuleIsNoticed(String found, Mutant mutant, Rule rule) {
+    void weakenedRuleIsDetected(String expectedViolation, Mutant mutant, Rule rule) {
         Throwable failure = mutant.run(() -> catchThrowable(() -> rule.check(new LinkSecurityTests())));
 
-        assertThat(failure).isInstanceOf(AssertionError.class).hasMessageContaining("[" + found + "]");
+        assertThat(failure).isInstanceOf(AssertionError.class).hasMessageContaining("[" + expectedViolation + "]");
     }
 
-    private static Arguments mutation(String found, Mutant mutant, Rule rule) {
-        return Arguments.of(found, mutant, rule);
+    private static Arguments mutation(String expectedViolation, Mutant mutant, Rule rule) {
+        return Arguments.of(expectedViolation, mutant, rule);
     }
 
     private static Class<?> type(String name) {

@@ -19,7 +19,7 @@ import io.coordination.channel.PeerChannel;
 import io.coordination.channel.PeerChannelBuilder;
 import io.coordination.channel.Pipe;
 import io.coordination.channel.Secret;
-import io.coordination.discovery.SimulatedCopies.Copy;
+import io.coordination.discovery.SimulatedCluster.SimulatedInstance;
 import io.coordination.test.InMemoryNetwork;
 import io.coordination.tls.ProcessKey;
 import java.nio.charset.StandardCharsets;
@@ -45,33 +45,33 @@ class LinkSecurityTests {
     private static final String SECRET = "only the copies know this";
     private static final Destination NEWS = new Destination("news");
 
-    private final SimulatedCopies all = new SimulatedCopies(1);
+    private final SimulatedCluster cluster = new SimulatedCluster(1);
 
     /** The last packet sent to the first instance. */
-    private String[] last = {};
+    private String[] lastPacket = {};
 
     @Test
-    void theStoreSeesNeitherMessagesNorDestinations() {
-        twoThroughTheStore();
+    void storeSeesNeitherMessagesNorDestinations() {
+        startTwoLinkedThroughStore();
         List<String> seen = new ArrayList<>();
-        all.carrier = text -> withBytes(text, bytes -> {
+        cluster.packetFilter = text -> withBytes(text, bytes -> {
             seen.add(bytes);
             return bytes;
         });
 
-        all.assertAllHearAll();
+        cluster.assertAllMessagesDelivered();
 
         assertThat(seen).isNotEmpty().noneMatch(text -> text.contains("confidential") || text.contains("messages"));
     }
 
     @Test
-    void theHelloCannotBeChangedAlthoughItIsNotEncrypted() {
-        all.firewallDrops = true;
-        all.carrier = text -> withBytes(text, bytes -> bytes.replace("messages", "massages"));
-        Copy a = all.start("a");
-        all.start("b");
+    void unencryptedHelloCannotBeTamperedWith() {
+        cluster.firewallDrops = true;
+        cluster.packetFilter = text -> withBytes(text, bytes -> bytes.replace("messages", "massages"));
+        SimulatedInstance a = cluster.start("a");
+        cluster.start("b");
 
-        all.pass(5_000);
+        cluster.advance(5_000);
 
         assertThat(a.discovery.channel().counts().opened()).isZero();
         assertThat(a.discovery.channel().counts().refused(Cause.SECRET)).isPositive();
@@ -79,10 +79,10 @@ class LinkSecurityTests {
 
     @ParameterizedTest
     @ValueSource(longs = {0, 1, 2})
-    void damagedPacketsBreakLinksButChangeNoMessage(long seed) {
+    void corruptedPacketsBreakLinksButChangeNoMessage(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
-        Copy a = twoThroughTheStore();
-        all.carrier = text -> random.nextInt(8) > 0
+        SimulatedInstance a = startTwoLinkedThroughStore();
+        cluster.packetFilter = text -> random.nextInt(8) > 0
                 ? text
                 : withBytes(text, bytes -> {
                     int at = random.nextInt(bytes.length() + 1);
@@ -90,18 +90,18 @@ class LinkSecurityTests {
                             + (char) random.nextInt(256)
                             + bytes.substring(Math.min(bytes.length(), at + random.nextInt(3)));
                 });
-        List<String> said = new ArrayList<>();
+        List<String> published = new ArrayList<>();
         for (int i = 0; i < 40; i++) {
-            said.add(a.say());
-            all.pass(250);
+            published.add(a.publish());
+            cluster.advance(250);
         }
 
-        all.carrier = text -> text;
-        all.pass(20_000);
+        cluster.packetFilter = text -> text;
+        cluster.advance(20_000);
 
         assertThat(a.discovery.channel().counts().opened()).isGreaterThan(1);
-        assertThat(all.running).allSatisfy(copy -> assertThat(copy.heard).isSubsetOf(said));
-        all.assertAllHearAll();
+        assertThat(cluster.running).allSatisfy(instance -> assertThat(instance.received).isSubsetOf(published));
+        cluster.assertAllMessagesDelivered();
     }
 
     /** Modifies the bytes of a packet, which are passed as an ISO 8859-1 string. */
@@ -125,33 +125,33 @@ class LinkSecurityTests {
 
     @ParameterizedTest
     @MethodSource("framesOutsideOfTls")
-    void aForgedFrameOnlyBreaksTheLink(Frame forged) {
-        Copy a = twoThroughTheStore();
+    void forgedFrameOnlyBreaksTheLink(Frame forged) {
+        SimulatedInstance a = startTwoLinkedThroughStore();
         List<MemberChange> changes = new ArrayList<>();
         a.discovery.channel().watch(changes::add);
-        a.discovery.channel().receive(NEWS, (from, body) -> a.heard.add("forged"));
+        a.discovery.channel().receive(NEWS, (from, body) -> a.received.add("forged"));
 
         inject(a, forged);
-        all.pass(2_000);
+        cluster.advance(2_000);
 
         assertThat(changes)
                 .extracting(change -> change.now().state())
                 .as("a forged frame")
                 .containsExactly(MemberState.SUSPECTED, MemberState.UP);
         assertThat(changes.get(0).now().problem()).contains("changed or added in transit");
-        assertThat(a.heard).isEmpty();
-        all.assertAllHearAll();
+        assertThat(a.received).isEmpty();
+        cluster.assertAllMessagesDelivered();
     }
 
     @Test
-    void forgedFramesDoNotKeepADeadCopyAlive() {
-        Copy a = twoThroughTheStore();
-        all.running.get(1).kill();
-        all.pass(100);
+    void forgedFramesDoNotKeepDeadInstanceAlive() {
+        SimulatedInstance a = startTwoLinkedThroughStore();
+        cluster.running.get(1).kill();
+        cluster.advance(100);
 
         for (int second = 0; second < 5; second++) {
             inject(a, new Frame.Accepted());
-            all.pass(1_000);
+            cluster.advance(1_000);
         }
 
         assertThat(linked(a)).as("a dead instance").isEmpty();
@@ -159,10 +159,10 @@ class LinkSecurityTests {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void anUnauthenticatedReasonIsNoFarewellAndBeginsNoLine(boolean isRefusal) {
+    void unauthenticatedCloseReasonIsNotTrusted(boolean isRefusal) {
         for (String reason : List.of("odd/1 is shutting down.", "one line\nand a forged one\u2028")) {
-            SimulatedCopies copies = new SimulatedCopies(1);
-            copies.intercept = listener -> {
+            SimulatedCluster isolatedCluster = new SimulatedCluster(1);
+            isolatedCluster.intercept = listener -> {
                 if (isRefusal) {
                     listener.opened(new SilentPipe());
                     listener.received(new Frame.Refused(reason));
@@ -170,12 +170,12 @@ class LinkSecurityTests {
                     listener.closed(reason);
                 }
             };
-            copies.carrier = text -> null;
-            copies.start("odd");
-            copies.pass(100);
-            Copy a = copies.start("a");
+            isolatedCluster.packetFilter = text -> null;
+            isolatedCluster.start("odd");
+            isolatedCluster.advance(100);
+            SimulatedInstance a = isolatedCluster.start("a");
 
-            copies.pass(1_000);
+            isolatedCluster.advance(1_000);
 
             assertThat(a.members().get(0).problem()).matches("not now: .*connection.|one line\\?and a forged one\\?");
         }
@@ -183,12 +183,12 @@ class LinkSecurityTests {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aReaderOfTheStoreCannotSpeakForACopy(boolean triesTls) throws GeneralSecurityException {
-        Copy a = all.start("a");
-        Copy b = all.start("b");
-        all.pass(1_000);
+    void storeReaderCannotImpersonateInstance(boolean triesTls) throws GeneralSecurityException {
+        SimulatedInstance a = cluster.start("a");
+        SimulatedInstance b = cluster.start("b");
+        cluster.advance(1_000);
         b.kill();
-        all.network.breakPipes(a.host);
+        cluster.network.breakPipes(a.host);
         String keyOfA = detailsOf(a).fingerprint();
         Secret known = Secret.of(
                 Stream.of(keyOfA, detailsOf(b).fingerprint()).sorted().collect(Collectors.joining(" ")) + " ");
@@ -199,19 +199,19 @@ class LinkSecurityTests {
         PeerChannel impostor = channelOf(b.self);
 
         impostor.discovered(List.of(new Contact(a.self, List.of(InMemoryNetwork.address(a.host)), known, encryption)));
-        all.pass(2_000);
+        cluster.advance(2_000);
 
         assertThat(a.discovery.channel().counts().opened()).as("an impostor").isEqualTo(opened);
         assertThat(impostor.members().get(0).problem()).containsAnyOf("TLS handshake has failed", "secret");
     }
 
     @Test
-    void twoNewCopiesRefuseTheLegacyCipherEvenIfTheirRegistrationsAskForIt() {
-        all.registrar = details -> details.replaceFirst("#tls=\\S+", "");
-        Copy a = all.start("a");
-        all.start("b");
+    void newInstancesRefuseDowngradeToLegacyCipher() {
+        cluster.registrationFilter = details -> details.replaceFirst("#tls=\\S+", "");
+        SimulatedInstance a = cluster.start("a");
+        cluster.start("b");
 
-        all.pass(1_900);
+        cluster.advance(1_900);
 
         assertThat(linked(a)).as("a downgrade").isEmpty();
         assertThat(a.discovery.channel().counts().refused(Cause.SECRET)).isPositive();
@@ -226,15 +226,15 @@ class LinkSecurityTests {
         ", false, false",
         ", true, false"
     })
-    void aCopyWithASecretLinksOnlyWithCopiesThatKnowIt(String theirs, boolean firewall, boolean links) {
-        all.firewallDrops = firewall;
-        all.security = new LinkSecurity(SECRET, null, null);
-        Copy guarded = all.start("b");
-        all.security = new LinkSecurity(theirs, null, null);
-        all.start("a");
-        all.start("c");
+    void instanceWithSecretLinksOnlyToInstancesWithSameSecret(String otherSecret, boolean firewall, boolean links) {
+        cluster.firewallDrops = firewall;
+        cluster.security = new LinkSecurity(SECRET, null, null);
+        SimulatedInstance guarded = cluster.start("b");
+        cluster.security = new LinkSecurity(otherSecret, null, null);
+        cluster.start("a");
+        cluster.start("c");
 
-        all.pass(5_000);
+        cluster.advance(5_000);
 
         assertThat(linked(guarded)).as("instances with another secret").hasSize(links ? 2 : 0);
         assertThat(guarded.members())
@@ -251,15 +251,15 @@ class LinkSecurityTests {
         "false, true, , presents its certificate only",
         "false, true, true, "
     })
-    void aCopyOfRelease02LinksOnlyIfTheOperatorAllowsIt(
+    void release02InstanceLinksOnlyIfAllowed(
             boolean hasSecret, boolean hasCertificates, Boolean legacy, String problem)
             throws GeneralSecurityException {
         SSLContext unused = SSLContext.getDefault();
-        all.security =
+        cluster.security =
                 new LinkSecurity(hasSecret ? SECRET : null, hasCertificates ? unused::createSSLEngine : null, legacy);
-        Copy a = all.start("a");
-        all.pass(100);
-        a.discovery.channel().receive(NEWS, (from, body) -> a.heard.add("of 0.2"));
+        SimulatedInstance a = cluster.start("a");
+        cluster.advance(100);
+        a.discovery.channel().receive(NEWS, (from, body) -> a.received.add("of 0.2"));
         ProcessId old = new ProcessId("old", 1);
         LegacyKeys keys = LegacyKeys.generate().orElseThrow();
         register(old, "1 " + keys.publicKey() + " " + "0".repeat(32) + " " + InMemoryNetwork.address("old"));
@@ -269,11 +269,11 @@ class LinkSecurityTests {
             channel.discovered(List.of(new Contact(a.self, List.of(), keys.secretWith(key))));
         }
 
-        all.pass(4_000);
+        cluster.advance(4_000);
         channel.send("a", Lane.DATA, NEWS, Body.of(new byte[1]));
-        all.pass(100);
+        cluster.advance(100);
 
-        assertThat(a.heard).as("an instance of release 0.2").hasSize(problem == null ? 1 : 0);
+        assertThat(a.received).as("an instance of release 0.2").hasSize(problem == null ? 1 : 0);
         assertThat(a.members())
                 .singleElement()
                 .matches(member -> problem == null || member.problem().contains(problem));
@@ -288,12 +288,12 @@ class LinkSecurityTests {
                 "1 no-key 00000000000000000000000000000000",
                 "1 - 00000000000000000000000000000000 ws://\nforged"
             })
-    void anUnreadableRegistrationIsShownAndStopsNoOtherLink(String details) {
+    void malformedRegistrationIsReportedAndIsolated(String details) {
         register(new ProcessId("odd", 1), details);
-        Copy a = all.start("a");
-        all.start("b");
+        SimulatedInstance a = cluster.start("a");
+        cluster.start("b");
 
-        all.pass(2_000);
+        cluster.advance(2_000);
 
         assertThat(linked(a)).containsExactly("b");
         assertThat(a.members().get(1).problem())
@@ -302,44 +302,44 @@ class LinkSecurityTests {
     }
 
     @Test
-    void aLinkCarriesTheLongestBodyAndOutlivesItsKeys() {
-        Copy a = all.start("a");
-        Copy b = all.start("b");
+    void linkCarriesLargestBodyAfterKeyUpdate() {
+        SimulatedInstance a = cluster.start("a");
+        SimulatedInstance b = cluster.start("b");
         List<Body> arrived = new ArrayList<>();
         b.discovery.channel().receive(NEWS, (from, body) -> arrived.add(body));
-        byte[] longest = new byte[Body.LONGEST];
-        all.random.nextBytes(longest);
+        byte[] largestBody = new byte[Body.LONGEST];
+        cluster.random.nextBytes(largestBody);
 
-        all.pass(Duration.ofMinutes(62).toMillis());
-        a.discovery.channel().send("b", Lane.DATA, NEWS, Body.of(longest));
-        all.assertAllHearAll();
+        cluster.advance(Duration.ofMinutes(62).toMillis());
+        a.discovery.channel().send("b", Lane.DATA, NEWS, Body.of(largestBody));
+        cluster.assertAllMessagesDelivered();
 
-        assertThat(arrived).containsExactly(Body.of(longest));
+        assertThat(arrived).containsExactly(Body.of(largestBody));
         assertThat(a.discovery.channel().counts().opened()).isOne();
     }
 
-    private Copy twoThroughTheStore() {
-        all.firewallDrops = true;
-        Copy a = all.start("a");
-        all.carrier = text -> {
-            last = text.startsWith(a.address()) ? last : text.split(" ");
+    private SimulatedInstance startTwoLinkedThroughStore() {
+        cluster.firewallDrops = true;
+        SimulatedInstance a = cluster.start("a");
+        cluster.packetFilter = text -> {
+            lastPacket = text.startsWith(a.address()) ? lastPacket : text.split(" ");
             return text;
         };
-        all.start("b");
-        all.pass(5_500);
+        cluster.start("b");
+        cluster.advance(5_500);
         return a;
     }
 
     /** Injects a frame as the pipe's next packet, whose number anyone who can read the store can determine. */
-    private void inject(Copy to, Frame frame) {
-        last[2] = Long.toString(Long.parseLong(last[2]) + 1);
+    private void inject(SimulatedInstance to, Frame frame) {
+        lastPacket[2] = Long.toString(Long.parseLong(lastPacket[2]) + 1);
         String data = Base64.getEncoder().encodeToString(FrameBytes.write(List.of(frame)));
-        to.receive(String.join(" ", last[0], last[1], last[2], "last", data));
+        to.receive(String.join(" ", lastPacket[0], lastPacket[1], lastPacket[2], "last", data));
     }
 
     private PeerChannel channelOf(ProcessId process) {
         PeerChannel channel = new PeerChannelBuilder(
-                        process, all.network.transport(process.nodeId()), all.time, all.time)
+                        process, cluster.network.transport(process.nodeId()), cluster.time, cluster.time)
                 .cluster("shop")
                 .discovering(() -> {})
                 .build();
@@ -348,15 +348,15 @@ class LinkSecurityTests {
     }
 
     private void register(ProcessId process, String details) {
-        all.rows.put(process.toString(), new Registry.Entry(process, details, 0, Long.MAX_VALUE));
+        cluster.rows.put(process.toString(), new Registry.Entry(process, details, 0, Long.MAX_VALUE));
     }
 
-    private Details detailsOf(Copy copy) {
-        return Details.parse(all.rows.get(copy.address()).details());
+    private Details detailsOf(SimulatedInstance instance) {
+        return Details.parse(cluster.rows.get(instance.address()).details());
     }
 
-    private static List<String> linked(Copy copy) {
-        return copy.members().stream()
+    private static List<String> linked(SimulatedInstance instance) {
+        return instance.members().stream()
                 .filter(member -> member.linked() != null)
                 .map(Member::node)
                 .toList();

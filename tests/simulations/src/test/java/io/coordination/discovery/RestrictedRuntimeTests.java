@@ -16,12 +16,12 @@ import org.junit.jupiter.api.Test;
 class RestrictedRuntimeTests {
 
     @Test
-    void copiesLinkWithoutX25519AsInFipsMode() throws IOException {
+    void instancesLinkWithoutX25519AsInFipsMode() throws IOException {
         assertThat(outputWithout("X25519|X448|XDH")).contains("All messages were delivered.");
     }
 
     @Test
-    void aCopyWithoutAnyCurveDoesNotStartAndSaysWhy() throws IOException {
+    void startupWithoutAnyCurveFailsWithExplanation() throws IOException {
         assertThat(outputWithout(".*")).contains("LinkException", "jdk.crypto.ec");
     }
 
@@ -40,20 +40,20 @@ class RestrictedRuntimeTests {
     }
 
     public static void main(String[] missing) {
-        Provider all = Security.getProvider("SunEC");
-        Security.removeProvider(all.getName());
+        Provider original = Security.getProvider("SunEC");
+        Security.removeProvider(original.getName());
         // Keep the same name, because the JDK's keys look up their provider by name
-        Security.addProvider(new Provider(all.getName(), "1", "fewer curves") {
+        Security.addProvider(new Provider(original.getName(), "1", "fewer curves") {
             @Override
             public Provider.Service getService(String type, String algorithm) {
-                return algorithm.matches("(?i)" + missing[0]) ? null : all.getService(type, algorithm);
+                return algorithm.matches("(?i)" + missing[0]) ? null : original.getService(type, algorithm);
             }
         });
-        SimulatedCopies copies = new SimulatedCopies(1);
-        copies.start("a");
-        copies.start("b");
-        copies.pass(2_000);
-        copies.assertAllHearAll();
+        SimulatedCluster cluster = new SimulatedCluster(1);
+        cluster.start("a");
+        cluster.start("b");
+        cluster.advance(2_000);
+        cluster.assertAllMessagesDelivered();
         System.out.println("All messages were delivered.");
     }
 }

@@ -37,7 +37,7 @@ final class DurableWalk {
     private static final String POISONED = "k0";
     private static final long MILLI = 1_000_000;
     private static final long SECOND = 1_000 * MILLI;
-    private static final long PATIENCE = 30 * SECOND;
+    private static final long EVICTION_TIMEOUT = 30 * SECOND;
     private static final long FAULTS_END = 90 * SECOND;
 
     private static final SubscriberOptions OPTIONS =
@@ -64,7 +64,7 @@ final class DurableWalk {
 
     private long now;
     private long order;
-    private int names;
+    private int instanceCount;
     private boolean isPoisoned = true;
 
     DurableWalk(long seed) {
@@ -77,7 +77,7 @@ final class DurableWalk {
         publish();
         start(List.of(ONCE, EACH));
         IntStream.range(0, 40).forEach(each -> at(random.nextLong(FAULTS_END), this::publish));
-        IntStream.range(0, 14).forEach(each -> at(random.nextLong(FAULTS_END), this::disturb));
+        IntStream.range(0, 14).forEach(each -> at(random.nextLong(FAULTS_END), this::injectFault));
         runUntil(FAULTS_END, () -> false);
         start(List.of(ONCE, EACH));
         runUntil(
@@ -94,9 +94,9 @@ final class DurableWalk {
         return this;
     }
 
-    private void runUntil(long end, BooleanSupplier isDone, String otherwise) {
+    private void runUntil(long end, BooleanSupplier isDone, String violation) {
         runUntil(end, isDone);
-        check(isDone.getAsBoolean(), otherwise);
+        check(isDone.getAsBoolean(), violation);
     }
 
     private void runUntil(long end, BooleanSupplier isDone) {
@@ -129,7 +129,7 @@ final class DurableWalk {
                 .forEach(instance -> instance.after(MILLI, () -> instance.dispatcher.wake(now)));
     }
 
-    private void disturb() {
+    private void injectFault() {
         int kind = random.nextInt(7);
         if (kind < 3 || instances.isEmpty()) {
             start(List.of(List.of(ONCE), List.of(EACH), List.of(ONCE, EACH)).get(random.nextInt(3)));
@@ -147,10 +147,10 @@ final class DurableWalk {
     }
 
     private void start(List<String> listeners) {
-        Instance instance = new Instance("pod-" + ++names, listeners);
+        Instance instance = new Instance("pod-" + ++instanceCount, listeners);
         instances.add(instance);
         instance.position = instance.register();
-        instance.after(0, instance::look);
+        instance.after(0, instance::heartbeat);
     }
 
     private void check(boolean holds, String violation) {
@@ -171,7 +171,7 @@ final class DurableWalk {
         long resumesAt;
         long alarm = Alarm.NEVER;
         long position;
-        boolean wasForgotten;
+        boolean wasEvicted;
 
         Instance(String node, List<String> listeners) {
             this.node = node;
@@ -201,15 +201,15 @@ final class DurableWalk {
             return tables.progress().find(EACH, node).map(Cursor::position).orElse(0L);
         }
 
-        void look() {
+        void heartbeat() {
             if (!listeners.stream().allMatch(listener -> tables.heartbeat(listener, node))) {
-                wasForgotten = true;
+                wasEvicted = true;
                 long unused = register();
             }
             if (listeners.contains(EACH)) {
                 mail();
             }
-            tables.apply(Retention.tidy(tables.progress(), PATIENCE / 1_000, 0));
+            tables.apply(Retention.cleanUp(tables.progress(), EVICTION_TIMEOUT / 1_000, 0));
             Map<Long, LogEntry> deleted = tables.log.headMap(tables.progress().start(), true);
             deleted.values()
                     .forEach(entry -> check(
@@ -218,13 +218,13 @@ final class DurableWalk {
                             "an unhandled message was deleted"));
             deleted.clear();
             dispatcher.wake(now);
-            after(SECOND, this::look);
+            after(SECOND, this::heartbeat);
         }
 
         /** Some instances are slower than others. */
         private void mail() {
             for (int count = random.nextInt(now < FAULTS_END ? 6 : 50); count > 0 && position < tables.head; count--) {
-                check(tables.log.containsKey(position + 1) || wasForgotten, "a running instance has missed a message");
+                check(tables.log.containsKey(position + 1) || wasEvicted, "a running instance has missed a message");
                 unmailed.remove(++position);
             }
             tables.advance(EACH, node, position);
@@ -258,7 +258,7 @@ final class DurableWalk {
                     return;
                 }
                 Map<String, KeyRow> before = Map.copyOf(tables.keys);
-                Poll.Result result = KeyAssignment.answer(poll, tables, DurableWalk::keyOf);
+                Poll.Result result = KeyAssignment.execute(poll, tables, DurableWalk::keyOf);
                 before.values().forEach(this::checkChangeOf);
                 poll.releases().stream()
                         .filter(release -> before.containsKey(release.key())
@@ -305,9 +305,9 @@ final class DurableWalk {
                 lostRaces++;
                 return Outcome.LOST;
             }
-            Deque<Long> ofKey = unshipped.get(call.key());
-            check(ofKey.contains(position), "a message was handled twice");
-            check(ofKey.remove() == position, "a message overtook an earlier message with the same key");
+            Deque<Long> keyPositions = unshipped.get(call.key());
+            check(keyPositions.contains(position), "a message was handled twice");
+            check(keyPositions.remove() == position, "a message overtook an earlier message with the same key");
             // The response to the commit may be lost
             return isFault(30) ? Outcome.FAILED : Outcome.DONE;
         }

@@ -15,10 +15,10 @@ class DurableWalkTests {
     private static final int SEEDS = Integer.getInteger("walk.seeds", 150);
 
     @Test
-    void eachMessageIsHandledOnceInTheOrderOfItsKeyAndDeletedOnlyAfterThat() {
-        Long one = Long.getLong("walk.seed");
-        if (one != null) {
-            new DurableWalk(one).run();
+    void messagesAreHandledOnceInKeyOrderBeforeDeletion() {
+        Long singleSeed = Long.getLong("walk.seed");
+        if (singleSeed != null) {
+            new DurableWalk(singleSeed).run();
             return;
         }
         int[] counts = new int[3];
@@ -36,8 +36,8 @@ class DurableWalkTests {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutations")
-    void aWeakenedRuleIsNoticed(Mutation mutation) {
-        mutation.assertNoticedWithin(500, seed -> new DurableWalk(seed).run());
+    void weakenedRuleIsDetected(Mutation mutation) {
+        mutation.assertDetectedWithin(500, seed -> new DurableWalk(seed).run());
     }
 
     static Stream<Mutation> mutations() {
@@ -53,7 +53,7 @@ class DurableWalkTests {
                 new Mutation(
                         "a lease is measured from the response",
                         withoutLease,
-                        Mutant.of(Dispatcher.class, "Math.min(now + TURN, polledAt + LEASE - MARGIN)", "now + TURN")),
+                        Mutant.of(Dispatcher.class, "Math.min(now + TIME_SLICE, polledAt + LEASE - MARGIN)", "now + TIME_SLICE")),
                 new Mutation(
                         "a claimed key is kept indefinitely",
                         withoutLease,
@@ -62,7 +62,7 @@ class DurableWalkTests {
                 new Mutation(
                         "new messages ignore rows that were not read",
                         taken,
-                        Mutant.of(KeyAssignment.class, "found.earliest().size() <= poll.wanted();", "true;")),
+                        Mutant.of(KeyAssignment.class, "snapshot.earliest().size() <= poll.maxKeys();", "true;")),
                 new Mutation(
                         "a former owner releases a key",
                         taken,
@@ -82,7 +82,7 @@ class DurableWalkTests {
                         Mutant.of(
                                 KeyAssignment.class,
                                 "if (row.first() == 0) {",
-                                "if (row.first() == 0 || due.size() > poll.wanted()) {")),
+                                "if (row.first() == 0 || due.size() > poll.maxKeys()) {")),
                 new Mutation(
                         "a message that was only assigned to a key counts as handled",
                         deleted,

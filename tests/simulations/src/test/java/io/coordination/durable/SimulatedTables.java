@@ -85,10 +85,10 @@ final class SimulatedTables implements KeyTransaction {
     }
 
     @Override
-    public Found begin(List<String> named, int earliest, int messages) {
-        return new Found(
+    public Snapshot begin(List<String> requestedKeys, int earliest, int messages) {
+        return new Snapshot(
                 now,
-                named.stream()
+                requestedKeys.stream()
                         .filter(keys::containsKey)
                         .map(key -> withFirst(keys.get(key)))
                         .toList(),
@@ -119,14 +119,14 @@ final class SimulatedTables implements KeyTransaction {
     }
 
     @Override
-    public Stored read(List<String> asked, List<String> claimed, int deliveriesOfEach) {
+    public Stored read(List<String> candidateKeys, List<String> claimed, int deliveriesPerKey) {
         return new Stored(
-                asked.stream().filter(keys::containsKey).collect(Collectors.toSet()),
+                candidateKeys.stream().filter(keys::containsKey).collect(Collectors.toSet()),
                 claimed.stream()
                         .collect(Collectors.toMap(
                                 key -> key,
                                 key -> positionsOf(key)
-                                        .limit(deliveriesOfEach)
+                                        .limit(deliveriesPerKey)
                                         .map(log::get)
                                         .toList())));
     }

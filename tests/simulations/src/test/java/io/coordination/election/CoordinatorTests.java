@@ -35,7 +35,7 @@ class CoordinatorTests {
     private final VirtualTime time = new VirtualTime();
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Queue<String> log = new ConcurrentLinkedQueue<>();
-    private final CountDownLatch leave = new CountDownLatch(1);
+    private final CountDownLatch release = new CountDownLatch(1);
     private final LocalLeaseStore store = new LocalLeaseStore(time);
     private final DistributedLockManager locks =
             new LockManagerBuilder().timeSource(time).scheduler(time).build();
@@ -54,7 +54,7 @@ class CoordinatorTests {
 
     @AfterEach
     void close() {
-        leave.countDown();
+        release.countDown();
         coordinator.close();
         locks.close();
         threads.shutdownNow();
@@ -69,7 +69,7 @@ class CoordinatorTests {
     }
 
     @Test
-    void leadershipIsGivenUpWhenItsWorkHasEnded() throws Exception {
+    void leadershipIsReleasedAfterItsWorkEnds() throws Exception {
         Leadership leadership = lead();
         CompletableFuture<String> inside = new CompletableFuture<>();
         CountDownLatch interrupted = new CountDownLatch(1);
@@ -82,7 +82,7 @@ class CoordinatorTests {
                         new CountDownLatch(1).await();
                     } finally {
                         interrupted.countDown();
-                        awaitLeave();
+                        awaitRelease();
                     }
                     return "never";
                 }));
@@ -92,78 +92,78 @@ class CoordinatorTests {
         });
         inside.get();
 
-        CompletableFuture<?> down = coordinator.stepDown(GROUP).toCompletableFuture();
+        CompletableFuture<?> stepDown = coordinator.stepDown(GROUP).toCompletableFuture();
 
         assertThat(leadership.isHeld()).isFalse();
         interrupted.await();
-        assertThat(down).isNotDone();
+        assertThat(stepDown).isNotDone();
         assertThat(leadership.lease().remaining()).isPositive();
-        leave.countDown();
-        down.get();
+        release.countDown();
+        stepDown.get();
         assertThat(leadership.lease().remaining()).isZero();
         assertThat(ended.get()).isEqualTo("stopped");
         assertThat(log).isEmpty();
         assertThat(coordinator.status(GROUP).leader()).isNull();
     }
 
-    private void awaitLeave() {
+    private void awaitRelease() {
         try {
-            leave.await();
+            release.await();
         } catch (InterruptedException e) {
             throw new AssertionError("Expected only one interrupt.", e);
         }
     }
 
     @Test
-    void aListenerThatNeverReturnsDoesNotKeepLeadershipForEver() throws Exception {
+    void blockedListenerDoesNotKeepLeadershipForever() throws Exception {
         Leadership leadership = lead();
-        CountDownLatch told = new CountDownLatch(1);
+        CountDownLatch notified = new CountDownLatch(1);
         Object unused = coordinator.watch(new LeadershipListener() {
             @Override
-            public void revoked(Leadership over) {
-                told.countDown();
-                awaitLeave();
+            public void revoked(Leadership revokedLeadership) {
+                notified.countDown();
+                awaitRelease();
             }
         });
 
-        CompletableFuture<?> down = coordinator.stepDown(GROUP).toCompletableFuture();
-        told.await();
+        CompletableFuture<?> stepDown = coordinator.stepDown(GROUP).toCompletableFuture();
+        notified.await();
         time.advance(SECOND.minusNanos(1));
-        assertThat(down).isNotDone();
+        assertThat(stepDown).isNotDone();
         assertThat(leadership.lease().remaining()).isPositive();
         time.advance(Duration.ofNanos(1));
 
-        down.get();
+        stepDown.get();
         assertThat(leadership.lease().remaining()).isZero();
         assertThat(log).containsExactly("0 bodies and 1 listeners still running");
     }
 
     @Test
-    void aListenerThatThrowsIsNoReasonNotToTellOthers() throws Exception {
+    void throwingListenerDoesNotAffectOtherListeners() throws Exception {
         Object first = coordinator.watch(new LeadershipListener() {
             @Override
             public void elected(Leadership leadership) {
                 throw new AssertionError("on purpose");
             }
         });
-        CompletableFuture<String> told = new CompletableFuture<>();
+        CompletableFuture<String> notified = new CompletableFuture<>();
         Object second = coordinator.watch(new LeadershipListener() {
             @Override
             public void elected(Leadership leadership) {
-                told.complete(leadership.group());
+                notified.complete(leadership.group());
             }
         });
         assertThat(first).isNotEqualTo(second);
 
         lead();
 
-        assertThat(told.get()).isEqualTo(GROUP);
+        assertThat(notified.get()).isEqualTo(GROUP);
     }
 
     @Test
-    void whoeverListensLaterIsToldWhatIsSo() throws Exception {
+    void lateListenerIsNotifiedOfCurrentState() throws Exception {
         Leadership leadership = lead();
-        CompletableFuture<String> told = new CompletableFuture<>();
+        CompletableFuture<String> notified = new CompletableFuture<>();
         Object unused = coordinator.watch(new LeadershipListener() {
             private @Nullable Leader leader;
 
@@ -174,33 +174,33 @@ class CoordinatorTests {
 
             @Override
             public void elected(Leadership now) {
-                told.complete(now.term() + " " + leader);
+                notified.complete(now.term() + " " + leader);
             }
         });
-        assertThat(told.get())
+        assertThat(notified.get())
                 .isEqualTo(leadership.term() + " " + new Leader(new ProcessId("box", 1), leadership.term()));
     }
 
     @Test
-    void aStepDownWaitsForWorkWithoutAThread() throws Exception {
+    void stepDownWaitsForAsynchronousWork() throws Exception {
         lead();
         CompletableFuture<Void> end = new CompletableFuture<>();
         CountDownLatch stopped = new CountDownLatch(1);
         Leadership leadership = coordinator.leadUntil(GROUP, end, stopped::countDown);
 
-        CompletableFuture<?> down = coordinator.stepDown(GROUP).toCompletableFuture();
+        CompletableFuture<?> stepDown = coordinator.stepDown(GROUP).toCompletableFuture();
 
         stopped.await();
-        assertThat(down).isNotDone();
+        assertThat(stepDown).isNotDone();
         assertThat(leadership.lease().remaining()).isPositive();
         end.complete(null);
-        down.get();
+        stepDown.get();
         assertThat(leadership.lease().remaining()).isZero();
         assertThat(log).isEmpty();
     }
 
     @Test
-    void aLeaderThatWasPausedSeesThatItLeadsNoMore() {
+    void pausedLeaderDetectsLostLeadership() {
         Leadership leadership = lead();
 
         assertThatThrownBy(() -> coordinator.callAsLeader(GROUP, now -> {
@@ -217,7 +217,7 @@ class CoordinatorTests {
     }
 
     @Test
-    void whoeverIsAloneAndLosesTheLeaseWantsItAgainAtOnce() {
+    void singleInstanceReacquiresLostLeaseImmediately() {
         Leadership leadership = lead();
         time.suspend(Duration.ofMinutes(1));
         assertThat(leadership.isHeld()).isFalse();
@@ -228,14 +228,14 @@ class CoordinatorTests {
     }
 
     @Test
-    void whoeverHasOnlyTheStoreInCommonKnowsTheLeaderAndLeadsWhileThatPauses() {
-        LeaseStore telling = new TellingStore(store);
+    void unlinkedInstancesLearnLeaderFromStore() {
+        LeaseStore reportingStore = new HolderReportingStore(store);
         List<InstanceCoordinator> both = Stream.of("a", "b")
                 .map(node -> new CoordinatorBuilder(
                                 new ProcessId(node, 1),
                                 new LockManagerBuilder()
                                         .process(new ProcessId(node, 1))
-                                        .store(telling)
+                                        .store(reportingStore)
                                         .wakeUps(store)
                                         .timeSource(time)
                                         .scheduler(time)
@@ -267,7 +267,7 @@ class CoordinatorTests {
     }
 
     @Test
-    void whatIsWrongIsSaidInWords() {
+    void invalidCallsFailWithClearMessages() {
         assertThatThrownBy(() -> coordinator.callAsLeader(GROUP, now -> "not run"))
                 .isInstanceOf(NotLeaderException.class)
                 .hasMessage("This instance does not lead \"expiry\", and the group has no leader.");

@@ -12,12 +12,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Verifies that the walks detect each weakened rule. */
 class ElectionMutationTests {
 
-    private static final int MOST = 200;
+    private static final int MAX_SEEDS = 200;
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutations")
-    void aWeakenedRuleIsNoticed(Mutation mutation, Weakness weakness) {
-        mutation.assertNoticedWithin(MOST, seed -> new ElectionWalk(seed, weakness).run());
+    void weakenedRuleIsDetected(Mutation mutation, Weakness weakness) {
+        mutation.assertDetectedWithin(MAX_SEEDS, seed -> new ElectionWalk(seed, weakness).run());
     }
 
     static Stream<Arguments> mutations() {

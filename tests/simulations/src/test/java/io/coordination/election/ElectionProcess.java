@@ -23,8 +23,8 @@ final class ElectionProcess {
     boolean isCut;
     private final ElectionWalk walk;
     private final InstanceCoordinator coordinator;
-    private final long heard;
-    private @Nullable Leader shown;
+    private final long knowledge;
+    private @Nullable Leader reportedLeader;
     private long lastTerm;
 
     /** Whether work that was asked to stop is still running while the lease is not lost. */
@@ -36,10 +36,10 @@ final class ElectionProcess {
         this.walk = walk;
         this.time = new PausingTime(walk.time);
         this.end = walk.links.join(self, false);
-        this.heard = walk.random.nextInt(3);
+        this.knowledge = walk.random.nextInt(3);
         DistributedLockManager locks = new LockManagerBuilder()
                 .process(self)
-                .store(new DistantStore(walk.storeOfOne(), walk.time, time, walk.random.split(), () -> isCut))
+                .store(new RemoteStore(walk.storeForProcess(), walk.time, time, walk.random.split(), () -> isCut))
                 .timeSource(time)
                 .scheduler(time)
                 .executor(time::execute)
@@ -54,11 +54,11 @@ final class ElectionProcess {
                                 .withWindow(walk.window)
                                 .withStopWithin(walk.weakness.stopWithin()))
                 .channel(new PausingChannel(end, time::execute))
-                .clock(() -> VectorClock.of(Map.of("all", heard + 1)))
+                .clock(() -> VectorClock.of(Map.of("all", knowledge + 1)))
                 .timeSource(time)
                 .scheduler(time)
                 .callbacks(time::execute)
-                .observer(new Seen());
+                .observer(new CheckingObserver());
         coordinator = builder.build();
         CrossCheck check = new CrossCheck();
         Object unused = coordinator.watch(check);
@@ -77,8 +77,8 @@ final class ElectionProcess {
     }
 
     @Nullable
-    Leader shown() {
-        return shown;
+    Leader reportedLeader() {
+        return reportedLeader;
     }
 
     boolean isStopping() {
@@ -88,7 +88,7 @@ final class ElectionProcess {
     void stepDown() {
         time.execute(() -> {
             if (isLeader()) {
-                walk.say(self + " steps down");
+                walk.addTrace(self + " steps down");
                 walk.count("step-downs");
             }
             Object unused = coordinator.stepDown(ElectionWalk.GROUP);
@@ -99,7 +99,7 @@ final class ElectionProcess {
         time.execute(() -> {
             try {
                 Object unused = coordinator.handOver(ElectionWalk.GROUP, node);
-                walk.say(self + " hands over to " + node);
+                walk.addTrace(self + " hands over to " + node);
                 walk.count("hand-overs");
             } catch (NotLeaderException | IllegalArgumentException refused) {
                 walk.count("hand-overs refused");
@@ -141,16 +141,16 @@ final class ElectionProcess {
         }
     }
 
-    private final class Seen implements ElectionObserver {
+    private final class CheckingObserver implements ElectionObserver {
 
         @Override
-        public void phase(String group, Phase before, Phase now, String why) {
-            walk.say(self + " goes from " + before + " to " + now + ", because " + why);
+        public void phase(String group, Phase before, Phase now, String reason) {
+            walk.addTrace(self + " goes from " + before + " to " + now + ", because " + reason);
         }
 
         @Override
         public void leader(String group, @Nullable Leader leader) {
-            shown = leader;
+            reportedLeader = leader;
             if (leader == null) {
                 return;
             }
@@ -161,7 +161,7 @@ final class ElectionProcess {
                 }
                 walk.elected(self, term);
             }
-            walk.shown(self, leader);
+            walk.checkReportedLeader(self, leader);
             if (term < lastTerm) {
                 walk.problem(self + " shows a leader of term " + term + " after term " + lastTerm);
             }
@@ -169,7 +169,7 @@ final class ElectionProcess {
         }
 
         @Override
-        public void ended(String group, ElectionOutcome outcome, Duration took) {
+        public void ended(String group, ElectionOutcome outcome, Duration duration) {
             walk.count(outcome.toString());
         }
 
@@ -196,8 +196,8 @@ final class ElectionProcess {
                             .anyMatch(each -> each.priority > best.priority()
                                     && !each.time.isPaused()
                                     && result.candidates().stream()
-                                            .anyMatch(answered ->
-                                                    answered.process().equals(each.self)))) {
+                                            .anyMatch(candidate ->
+                                                    candidate.process().equals(each.self)))) {
                 walk.problem(result.winner() + " won although a candidate with a higher priority responded");
             }
         }

@@ -64,8 +64,8 @@ final class ElectionWalk {
         this.seed = seed;
         this.weakness = weakness;
         this.random = new SplittableRandom(seed);
-        double harshness = random.nextDouble() * random.nextInt(2);
-        this.links = new SimulatedLinks(time, random.split(), 0.2 * harshness, 0.2 * harshness, 0.1 * harshness);
+        double faultRate = random.nextDouble() * random.nextInt(2);
+        this.links = new SimulatedLinks(time, random.split(), 0.2 * faultRate, 0.2 * faultRate, 0.1 * faultRate);
         this.lease = Duration.ofMillis(500 + random.nextInt(10_000));
         this.window = Duration.ofMillis(200 + random.nextInt(800));
         this.preference = random.nextBoolean() ? Preference.STICKY : Preference.PRIORITY;
@@ -75,7 +75,7 @@ final class ElectionWalk {
         }
     }
 
-    LeaseStore storeOfOne() {
+    LeaseStore storeForProcess() {
         return weakness.unguarded().isEmpty() ? store : new UnguardedStore(store, weakness.unguarded());
     }
 
@@ -83,7 +83,7 @@ final class ElectionWalk {
         nodes.forEach(this::start);
         for (int i = 0; i < STEPS; i++) {
             step();
-            pass(random.nextInt(8) == 0 ? random.nextInt(15_000) : random.nextInt(500));
+            advance(random.nextInt(8) == 0 ? random.nextInt(15_000) : random.nextInt(500));
         }
         heal();
     }
@@ -92,35 +92,35 @@ final class ElectionWalk {
         String node = nodes.get(random.nextInt(nodes.size()));
         String other = nodes.get(random.nextInt(nodes.size()));
         ElectionProcess process = running.get(node);
-        int dice = random.nextInt(100);
+        int roll = random.nextInt(100);
         if (process == null) {
-            if (dice < 40) {
+            if (roll < 40) {
                 start(node);
             }
-        } else if (dice < 10) {
-            say(process.self + " is killed");
+        } else if (roll < 10) {
+            addTrace(process.self + " is killed");
             count("kills");
             end(process);
-        } else if (dice < 20) {
+        } else if (roll < 20) {
             long nanos = random.nextInt(20_000) * MILLIS;
-            say(process.self + " is paused for " + nanos / MILLIS + " ms");
+            addTrace(process.self + " is paused for " + nanos / MILLIS + " ms");
             count("pauses");
             process.time.pause(nanos);
-        } else if (dice < 30) {
-            say(node + " and " + other + " are cut off from each other");
+        } else if (roll < 30) {
+            addTrace(node + " and " + other + " are cut off from each other");
             count("cuts");
             links.cut(node, other);
-        } else if (dice < 45) {
-            links.mend(node, other);
-        } else if (dice < 50) {
+        } else if (roll < 45) {
+            links.restore(node, other);
+        } else if (roll < 50) {
             process.isCut = !process.isCut;
-            say(process.self + (process.isCut ? " cannot reach the store" : " can reach the store again"));
-        } else if (dice < 55) {
+            addTrace(process.self + (process.isCut ? " cannot reach the store" : " can reach the store again"));
+        } else if (roll < 55) {
             process.stepDown();
-        } else if (dice < 60) {
+        } else if (roll < 60) {
             process.handOver(other);
-        } else if (dice < 62) {
-            say(process.self + " leaves");
+        } else if (roll < 62) {
+            addTrace(process.self + " leaves");
             process.leave();
         } else {
             process.work();
@@ -129,7 +129,7 @@ final class ElectionWalk {
 
     private void start(String node) {
         ProcessId self = new ProcessId(node, incarnations.merge(node, 1L, Long::sum));
-        say(self + " starts");
+        addTrace(self + " starts");
         ElectionProcess process = new ElectionProcess(self, priority(node), this);
         running.put(node, process);
         links.connect(process.end);
@@ -151,53 +151,53 @@ final class ElectionWalk {
     }
 
     private void heal() {
-        say("heals");
+        addTrace("heals");
         isHealed = true;
         links.heal();
         running.values().forEach(process -> process.isCut = false);
         nodes.stream().filter(node -> !running.containsKey(node)).forEach(this::start);
         // Allow time for paused processes to resume, the last leader's lease to expire, the backoff to end, and an
         // election
-        pass(20_000 + 5 * lease.toMillis() + 4 * window.toMillis() + 5_000);
-        ElectionProcess leads = leader();
-        if (leads == null) {
+        advance(20_000 + 5 * lease.toMillis() + 4 * window.toMillis() + 5_000);
+        ElectionProcess currentLeader = leader();
+        if (currentLeader == null) {
             throw violation("there is no leader although all faults have ended");
         }
-        pass(15_000);
-        Leader known = new Leader(leads.self, leads.term());
+        advance(15_000);
+        Leader known = new Leader(currentLeader.self, currentLeader.term());
         for (ElectionProcess process : running.values()) {
-            if (!known.equals(process.shown())) {
-                throw violation(process.self + " shows " + process.shown() + " as leader instead of " + known);
+            if (!known.equals(process.reportedLeader())) {
+                throw violation(process.self + " shows " + process.reportedLeader() + " as leader instead of " + known);
             }
         }
         int highest =
                 running.values().stream().mapToInt(each -> each.priority).max().orElseThrow();
-        if (preference == Preference.PRIORITY && leads.priority < highest) {
-            throw violation(leads.self + " leads with priority " + leads.priority + " although the highest priority is " + highest);
+        if (preference == Preference.PRIORITY && currentLeader.priority < highest) {
+            throw violation(currentLeader.self + " leads with priority " + currentLeader.priority + " although the highest priority is " + highest);
         }
         long before = links.messages;
-        pass(60_000);
+        advance(60_000);
         if (links.messages - before > 90L * nodes.size() * nodes.size()) {
             throw violation((links.messages - before) + " messages were sent during an idle minute");
         }
     }
 
     private @Nullable ElectionProcess leader() {
-        ElectionProcess leads = null;
+        ElectionProcess currentLeader = null;
         for (ElectionProcess process : running.values()) {
             if (!process.time.isPaused() && process.isLeader()) {
-                if (leads != null) {
-                    throw violation(leads.self + " and " + process.self + " lead at the same time");
+                if (currentLeader != null) {
+                    throw violation(currentLeader.self + " and " + process.self + " lead at the same time");
                 }
-                leads = process;
+                currentLeader = process;
             }
         }
-        return leads;
+        return currentLeader;
     }
 
-    private void pass(long millis) {
-        for (long left = millis; left > 0; left -= 50) {
-            time.advance(Duration.ofMillis(Math.min(left, 50)));
+    private void advance(long millis) {
+        for (long remaining = millis; remaining > 0; remaining -= 50) {
+            time.advance(Duration.ofMillis(Math.min(remaining, 50)));
             count(leader() == null ? "checks without a leader" : "checks with a leader");
             if (!problems.isEmpty()) {
                 throw violation(problems.get(0));
@@ -229,9 +229,9 @@ final class ElectionWalk {
     }
 
     /** Checks that a reported leader really led in that term. */
-    void shown(ProcessId by, Leader leader) {
+    void checkReportedLeader(ProcessId observer, Leader leader) {
         if (!leader.process().equals(terms.get(leader.term().value()))) {
-            problem(by + " shows " + leader + ", which never led in this term");
+            problem(observer + " shows " + leader + ", which never led in this term");
         }
     }
 
@@ -244,23 +244,23 @@ final class ElectionWalk {
         }
     }
 
-    void problem(String what) {
-        say(what);
-        problems.add(what);
+    void problem(String text) {
+        addTrace(text);
+        problems.add(text);
     }
 
-    void count(String what) {
-        counts.merge(what, 1L, Long::sum);
+    void count(String text) {
+        counts.merge(text, 1L, Long::sum);
     }
 
-    void say(String what) {
-        trace.add(time.now().nanos() / MILLIS + " ms: " + what);
+    void addTrace(String text) {
+        trace.add(time.now().nanos() / MILLIS + " ms: " + text);
     }
 
-    private AssertionError violation(String what) {
-        say(what);
+    private AssertionError violation(String text) {
+        addTrace(text);
         int from = Math.max(0, trace.size() - Integer.getInteger("walk.trace", 60));
         return new AssertionError(
-                "Seed " + seed + ": " + what + "\n" + String.join("\n", trace.subList(from, trace.size())));
+                "Seed " + seed + ": " + text + "\n" + String.join("\n", trace.subList(from, trace.size())));
     }
 }

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class ElectionWalkTests {
 
     /** The minimum event counts per 1,000 seeds, because walks in which nothing happens prove nothing. */
-    private static final Map<String, Long> LEAST = Map.ofEntries(
+    private static final Map<String, Long> MIN_COUNTS = Map.ofEntries(
             Map.entry("terms", 5_000L),
             Map.entry("elections", 5_000L),
             Map.entry("kills", 3_000L),
@@ -20,20 +20,20 @@ class ElectionWalkTests {
             Map.entry("work", 3_000L));
 
     @Test
-    void oneLeaderAtATimeWhateverHappens() {
+    void atMostOneLeaderUnderRandomFaults() {
         long first = Long.getLong("walk.seed", 0);
         long seeds = Long.getLong("walk.seed") != null ? 1 : Long.getLong("walk.seeds", 100);
         Map<String, Long> counts = new TreeMap<>();
         for (long seed = first; seed < first + seeds; seed++) {
             ElectionWalk walk = new ElectionWalk(seed, ElectionWalk.Weakness.NONE);
             walk.run();
-            walk.counts.forEach((what, count) -> counts.merge(what, count, Long::sum));
+            walk.counts.forEach((event, count) -> counts.merge(event, count, Long::sum));
         }
         System.out.println("election walks: " + seeds + " seeds, " + counts);
         if (seeds > 1) {
-            LEAST.forEach((what, least) -> assertThat(counts.getOrDefault(what, 0L) * 1_000 / seeds)
-                    .as(what)
-                    .isGreaterThan(least));
+            MIN_COUNTS.forEach((event, minimum) -> assertThat(counts.getOrDefault(event, 0L) * 1_000 / seeds)
+                    .as(event)
+                    .isGreaterThan(minimum));
         }
     }
 }

@@ -18,7 +18,7 @@ public final class PausingTime implements TimeSource, Scheduler {
     private final Queue<Runnable> waiting = new ArrayDeque<>();
 
     private long pausedUntil;
-    private boolean isGone;
+    private boolean isKilled;
 
     public PausingTime(VirtualTime time) {
         this.time = time;
@@ -34,7 +34,7 @@ public final class PausingTime implements TimeSource, Scheduler {
 
     /** Marks the process as killed. */
     public void end() {
-        isGone = true;
+        isKilled = true;
     }
 
     /** Runs an action as soon as the process is running. */
@@ -51,17 +51,17 @@ public final class PausingTime implements TimeSource, Scheduler {
 
     private void run(Runnable action, boolean[] isCancelled) {
         if (!isPaused() && waiting.isEmpty()) {
-            runUnlessOver(action, isCancelled);
+            runUnlessCancelled(action, isCancelled);
             return;
         }
         if (waiting.isEmpty()) {
             time.at(pausedUntil, this::wake);
         }
-        waiting.add(() -> runUnlessOver(action, isCancelled));
+        waiting.add(() -> runUnlessCancelled(action, isCancelled));
     }
 
-    private void runUnlessOver(Runnable action, boolean[] isCancelled) {
-        if (!isGone && !isCancelled[0]) {
+    private void runUnlessCancelled(Runnable action, boolean[] isCancelled) {
+        if (!isKilled && !isCancelled[0]) {
             action.run();
         }
     }

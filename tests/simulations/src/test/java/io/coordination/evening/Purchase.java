@@ -18,19 +18,19 @@ import java.util.concurrent.CompletionStage;
 final class Purchase {
 
     /** After this time, the leader releases the reservation. */
-    private static final long RESERVED_FOR = Duration.ofSeconds(8).toNanos();
+    private static final long RESERVATION_NANOS = Duration.ofSeconds(8).toNanos();
 
-    private final Evening evening;
-    private final Box box;
+    private final BoxOfficeSimulation evening;
+    private final BoxOfficeInstance box;
     private final int seat;
     private final String order;
     private final Lease lease;
     private final boolean isDeclined;
     private final CompletableFuture<String> done = new CompletableFuture<>();
     private final Queue<Runnable> steps =
-            new ArrayDeque<>(List.of(this::look, this::reserve, this::pay, this::book, this::issue));
+            new ArrayDeque<>(List.of(this::checkAvailability, this::reserve, this::pay, this::recordPayment, this::issue));
 
-    Purchase(Evening evening, Box box, int seat, String order, Lease lease) {
+    Purchase(BoxOfficeSimulation evening, BoxOfficeInstance box, int seat, String order, Lease lease) {
         this.evening = evening;
         this.box = box;
         this.seat = seat;
@@ -40,11 +40,11 @@ final class Purchase {
     }
 
     CompletionStage<String> begin(OperationContext context) {
-        goOn(context);
+        runNextStep(context);
         return done;
     }
 
-    private void goOn(OperationContext context) {
+    private void runNextStep(OperationContext context) {
         Throwable cancelled = context.cancellation();
         Runnable next = steps.poll();
         if (cancelled != null) {
@@ -54,7 +54,7 @@ final class Purchase {
         } else {
             evening.transaction(box, next, failure -> {
                 if (failure == null) {
-                    goOn(context);
+                    runNextStep(context);
                 } else {
                     done.completeExceptionally(failure);
                 }
@@ -62,7 +62,7 @@ final class Purchase {
         }
     }
 
-    private void look() {
+    private void checkAvailability() {
         if (!evening.theatre.isFree(seat)) {
             throw new RefusedException("seat " + seat + " is taken");
         }
@@ -70,7 +70,7 @@ final class Purchase {
 
     private void reserve() {
         evening.theatre.check(lease);
-        evening.theatre.reserve(seat, order, evening.time.now().nanos() + RESERVED_FOR);
+        evening.theatre.reserve(seat, order, evening.time.now().nanos() + RESERVATION_NANOS);
     }
 
     private void pay() {
@@ -81,19 +81,19 @@ final class Purchase {
         evening.theatre.charge(order);
     }
 
-    private void book() {
+    private void recordPayment() {
         evening.theatre.check(lease);
-        box.move(order, OrderState.PAID, lease);
+        box.transitionOrder(order, OrderState.PAID, lease);
     }
 
     private void issue() {
         evening.theatre.check(lease);
-        box.move(order, OrderState.ISSUED, lease);
+        box.transitionOrder(order, OrderState.ISSUED, lease);
         evening.theatre.issue(seat, order);
     }
 
     /** Undoes the whole purchase. If the lock is lost, does nothing and leaves the cleanup to the leader. */
-    void undo(RollbackContext why) {
+    void undo(RollbackContext context) {
         if (lease.state() == LeaseState.LOST) {
             evening.count("left to the leader");
             return;
@@ -101,7 +101,7 @@ final class Purchase {
         evening.theatre.check(lease);
         OrderState state = box.state(order);
         if (!OrderState.ORDER.ends().contains(state)) {
-            box.move(order, state == OrderState.RESERVED ? OrderState.EXPIRED : OrderState.REFUNDED, lease);
+            box.transitionOrder(order, state == OrderState.RESERVED ? OrderState.EXPIRED : OrderState.REFUNDED, lease);
         }
         evening.theatre.refund(order);
         evening.theatre.free(seat, order);

@@ -22,7 +22,7 @@ final class Theatre {
     private final Map<Resource, FencingToken> fence = new HashMap<>();
     private final Map<Integer, Reservation> reservations = new LinkedHashMap<>();
     private final Map<Integer, List<String>> tickets = new LinkedHashMap<>();
-    private final Map<String, Integer> money = new LinkedHashMap<>();
+    private final Map<String, Integer> payments = new LinkedHashMap<>();
 
     record Reservation(String order, long until) {}
 
@@ -71,18 +71,18 @@ final class Theatre {
     }
 
     void charge(String order) {
-        money.put(order, PRICE);
+        payments.put(order, PRICE);
     }
 
     void refund(String order) {
-        money.replace(order, 0);
+        payments.replace(order, 0);
     }
 
     List<String> tickets(int seat) {
-        return tickets.computeIfAbsent(seat, each -> new ArrayList<>());
+        return tickets.computeIfAbsent(seat, key -> new ArrayList<>());
     }
 
-    Map<String, Integer> money() {
-        return money;
+    Map<String, Integer> payments() {
+        return payments;
     }
 }

@@ -11,10 +11,10 @@ final class Attempt {
     final Claim claim;
 
     /** Whether its instance has learned that the claim is written. */
-    boolean isAnswered;
+    boolean isConfirmed;
 
     boolean hasStarted;
-    boolean wasTakenForCrashed;
+    boolean wasConsideredCrashed;
     long endedAt = Long.MAX_VALUE;
 
     /** Null until the attempt ends, and if the lock was unavailable. */
@@ -48,7 +48,7 @@ final class Attempt {
     }
 
     boolean isRunning() {
-        return isAnswered && endedAt == Long.MAX_VALUE && !machine.isDead;
+        return isConfirmed && endedAt == Long.MAX_VALUE && !machine.isDead;
     }
 
     boolean isComplete() {

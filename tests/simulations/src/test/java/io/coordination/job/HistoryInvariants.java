@@ -37,7 +37,7 @@ final class HistoryInvariants {
     /** Called when the owner has written the end of its run. */
     void reported(Attempt attempt, JobRun run) {
         world.require(
-                attempt.recorded == null || (attempt.recorded == Outcome.CRASHED && attempt.wasTakenForCrashed),
+                attempt.recorded == null || (attempt.recorded == Outcome.CRASHED && attempt.wasConsideredCrashed),
                 "a run is recorded twice",
                 attempt);
         world.require(run.outcome() == attempt.outcome, "the history has a wrong outcome", List.of(attempt, run));
@@ -60,7 +60,7 @@ final class HistoryInvariants {
 
     private void add(Attempt attempt, JobRun run) {
         attempt.recorded = run.outcome();
-        attempt.wasTakenForCrashed |= run.outcome() == Outcome.CRASHED;
+        attempt.wasConsideredCrashed |= run.outcome() == Outcome.CRASHED;
         lastRuns.add(0, run);
         if (lastRuns.size() > LAST_RUNS) {
             lastRuns.remove(LAST_RUNS);

@@ -24,7 +24,7 @@ final class JobMutations {
     private JobMutations() {}
 
     static Stream<Mutation> all() {
-        return Stream.of(ofClaims(), ofCrashes(), ofTicks(), ofReports()).flatMap(mutations -> mutations);
+        return Stream.of(claimMutations(), crashMutations(), tickMutations(), reportMutations()).flatMap(mutations -> mutations);
     }
 
     /** Kept separate, because no job in a dense walk is idle for a minute. */
@@ -41,15 +41,15 @@ final class JobMutations {
                         Mutant.of(Timetable.class, "minus(OVERDUE_AFTER)", "plus(OVERDUE_AFTER.multipliedBy(30))")));
     }
 
-    private static Stream<Mutation> ofClaims() {
+    private static Stream<Mutation> claimMutations() {
         return Stream.of(
                 new Mutation(
                         "a refused claim is treated as granted",
                         NO_CLAIM,
                         Mutant.of(
                                 Firing.class,
-                                "job.claimAnswered(change, isClaimed,",
-                                "job.claimAnswered(change, true,")),
+                                "job.onClaimResponse(change, isClaimed,",
+                                "job.onClaimResponse(change, true,")),
                 new Mutation(
                         "an unconfirmed claim is treated as granted",
                         NO_CLAIM,
@@ -74,16 +74,16 @@ final class JobMutations {
                         "a run is missing from the history",
                         Mutant.of(
                                 JobWorker.class,
-                                ".filter(Look::isCurrent).forEach(look -> look.job.read(",
-                                ".forEach(look -> look.job.read(")));
+                                ".filter(DueJob::isCurrent).forEach(dueJob -> dueJob.job.read(",
+                                ".forEach(dueJob -> dueJob.job.read(")));
     }
 
-    private static Stream<Mutation> ofCrashes() {
+    private static Stream<Mutation> crashMutations() {
         return Stream.of(
                 new Mutation(
                         "a run sends no heartbeats",
                         WRONG_CRASH,
-                        Mutant.of(OwnRun.class, "boolean sendsHeartbeats(Now now) {", "$0 if (true) return false;")),
+                        Mutant.of(LocalRun.class, "boolean sendsHeartbeats(Now now) {", "$0 if (true) return false;")),
                 new Mutation(
                         "a heartbeat does not reset the crash timeout",
                         EARLY_CRASH,
@@ -91,7 +91,7 @@ final class JobMutations {
                 new Mutation(
                         "a crash is assumed after half a lease",
                         EARLY_CRASH,
-                        Mutant.of(JobView.class, "silence >= lease", "silence >= lease / 2")),
+                        Mutant.of(JobView.class, "unchangedNanos >= lease", "unchangedNanos >= lease / 2")),
                 new Mutation(
                         "an outage counts toward the crash timeout",
                         WRONG_CRASH,
@@ -104,7 +104,7 @@ final class JobMutations {
                 new Mutation(
                         "a crash is never assumed",
                         "a claim stays in the store",
-                        Mutant.of(JobView.class, "silence >= lease", "false")),
+                        Mutant.of(JobView.class, "unchangedNanos >= lease", "false")),
                 new Mutation(
                         "retries have no limit",
                         "a tick runs more often than retriesAfterCrash allows",
@@ -123,7 +123,7 @@ final class JobMutations {
                         "an exception is retried",
                         "a tick is repeated without a crash|a run is recorded twice",
                         Mutant.of(
-                                OwnRun.class,
+                                LocalRun.class,
                                 END,
                                 "state.after(claim, result.outcome() == Outcome.FAILED ? claim.run(now.time(), Outcome.CRASHED, null) : result, settings)")),
                 new Mutation(
@@ -137,14 +137,14 @@ final class JobMutations {
                         "a lingering lock cancels a retry or a missed tick",
                         LOST,
                         Mutant.of(
-                                OwnRun.class,
+                                LocalRun.class,
                                 "JobTick.Cause.CATCH_UP) { return false;",
                                 "JobTick.Cause.CATCH_UP) { return true;")),
                 new Mutation(
-                        "a lingering lock cancels the next tick", LOST, Mutant.of(OwnRun.class, "&& !mayBeLeftOver", "")));
+                        "a lingering lock cancels the next tick", LOST, Mutant.of(LocalRun.class, "&& !mayBeLeftOver", "")));
     }
 
-    private static Stream<Mutation> ofTicks() {
+    private static Stream<Mutation> tickMutations() {
         return Stream.of(
                 new Mutation(
                         "ticks follow the wall clock of the instance",
@@ -153,7 +153,7 @@ final class JobMutations {
                 new Mutation(
                         "the end of a run does not move the cursor",
                         TOO_SOON,
-                        Mutant.of(OwnRun.class, END, "$0.withCursors(state.cursors(), state.lastCronTick())")),
+                        Mutant.of(LocalRun.class, END, "$0.withCursors(state.cursors(), state.lastCronTick())")),
                 new Mutation(
                         "a time shared by two schedules runs for each of them",
                         TOO_SOON,
@@ -181,16 +181,16 @@ final class JobMutations {
                 new Mutation(
                         "a wall clock that is ahead causes ticks to be missed",
                         MISSED,
-                        Mutant.of(JobWatch.class, "timetable.missNoneAfter(now.time());", "")));
+                        Mutant.of(JobWatch.class, "timetable.capMissedUntil(now.time());", "")));
     }
 
-    private static Stream<Mutation> ofReports() {
+    private static Stream<Mutation> reportMutations() {
         return Stream.of(
                 new Mutation(
                         "an end is written again after a lost response",
                         "a run is recorded twice",
                         Mutant.of(
-                                OwnRun.class,
+                                LocalRun.class,
                                 "replacesCrash ? state.awaitsEndOf(claim) : claim.isSameAs(state.running())",
                                 "claim.isSameAs(state.running()) || (replacesCrash && state.running() == null)")),
                 new Mutation(
@@ -201,7 +201,7 @@ final class JobMutations {
                         "an exception counts as a success",
                         "the status has a wrong count of failures",
                         Mutant.of(
-                                OwnRun.class,
+                                LocalRun.class,
                                 END,
                                 "state.after(claim, result.outcome() == Outcome.FAILED ? claim.run(now.time(), Outcome.SUCCEEDED, null) : result, settings)")));
     }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class JobWalk {
 
     /** A healthy instance claims a tick within this time. */
-    private static final long PUNCTUAL = 300;
+    private static final long MAX_CLAIM_DELAY = 300;
 
     /**
      * An instance is healthy once this long has passed since its last fault. It retries a failed call within a second.
@@ -68,7 +68,7 @@ final class JobWalk {
     private final List<SimulatedInstance> instances = new ArrayList<>();
     private final long lease;
     private final long faultsEndAt;
-    private int names;
+    private int nextInstanceNumber;
     private long requestedAt;
 
     /** The end of the last outage or pause of all instances. */
@@ -108,7 +108,7 @@ final class JobWalk {
         world.after(0, this::planFault);
         world.after(0, this::inspect);
         ticks.values().forEach(this::expectNextTick);
-        world.pass(Duration.ofMillis(scenario.length() + scenario.calm()));
+        world.advance(Duration.ofMillis(scenario.length() + scenario.calm()));
         ticks.values().forEach(job -> job.requireAllTicksUntil(faultsEndAt));
         instances.forEach(instance ->
                 world.require(!instance.hasOpenRequest(), "a manual run never starts", instance.machine.name));
@@ -116,7 +116,7 @@ final class JobWalk {
     }
 
     private void start() {
-        SimulatedInstance instance = new SimulatedInstance(this, "i" + names++);
+        SimulatedInstance instance = new SimulatedInstance(this, "i" + nextInstanceNumber++);
         instance.machine.pauseUntil(allPausedUntil);
         instances.add(instance);
         world.log(() -> instance.machine.name + " starts");
@@ -135,9 +135,9 @@ final class JobWalk {
         long due = expected.following(world.now(), world.now());
         // Without fixed times, each interval must have a claim
         long since = expected instanceof ExpectedTicks.Spaced ? world.now() : due;
-        world.at(due + PUNCTUAL + drift(due - world.now()), () -> {
+        world.at(due + MAX_CLAIM_DELAY + drift(due - world.now()), () -> {
             healthySince(since - job.job.initialDelay())
-                    .ifPresent(instance -> job.requireAClaimSince(since, instance.machine));
+                    .ifPresent(instance -> job.requireClaimSince(since, instance.machine));
             expectNextTick(job);
         });
     }
@@ -203,23 +203,23 @@ final class JobWalk {
             }
             case PAUSE -> {
                 machine.pauseUntil(until);
-                machine.silenceUntil(until);
+                machine.markIsolatedUntil(until);
             }
             case CUT -> {
                 machine.cutUntil = Math.max(machine.cutUntil, until);
-                machine.silenceUntil(until);
+                machine.markIsolatedUntil(until);
             }
             case FLAKY_NETWORK -> {
                 machine.flakyUntil = Math.max(machine.flakyUntil, until);
-                machine.silenceUntil(until);
+                machine.markIsolatedUntil(until);
             }
-            case OUTAGE -> halt(until, () -> store.awayUntil = until);
+            case OUTAGE -> halt(until, () -> store.unavailableUntil = until);
             case PAUSE_OF_ALL -> halt(until, () -> pauseAll(until));
             case KILL_OF_ALL -> killAll(world.between(1, world.oneIn(4) ? scenario.downtime() : 3 * lease));
             case BUSY_THREAD -> instance.occupyThread(length);
             case DECLINING -> {
                 instance.declinesUntil = until;
-                machine.troubleUntil(until);
+                machine.markFaultyUntil(until);
             }
             case CLOCK_STEP -> machine.stepWallClock();
             case MANUAL_RUN -> machine.execute(() -> runNow(instance));

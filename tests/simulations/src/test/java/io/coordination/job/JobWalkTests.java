@@ -30,10 +30,10 @@ class JobWalkTests {
      */
     private static final Mutant RARE_REFRESH = Boolean.getBoolean("walk.refresh")
             ? Mutant.NONE
-            : Mutant.of(JobWorker.class, "now.nanos() + REFRESH", "now.nanos() + 288 * REFRESH");
+            : Mutant.of(JobWorker.class, "now.nanos() + REFRESH_INTERVAL_NANOS", "now.nanos() + 288 * REFRESH_INTERVAL_NANOS");
 
     @Test
-    void eachTickOfAYearRunsOnceApartFromRepeatsAfterACrash() {
+    void ticksOfAYearRunOnceExceptForCrashRetries() {
         Map<String, Integer> counts = RARE_REFRESH.run(() -> walk(seed -> Scenario.year(), YEARS));
 
         assertThat(counts).doesNotContainKey("ticks that have used up their retries");
@@ -44,7 +44,7 @@ class JobWalkTests {
     }
 
     @Test
-    void eachTickOfASecondRunsOnceUnderManyFaults() {
+    void frequentTicksRunOnceUnderManyFaults() {
         Map<String, Integer> counts = walk(Scenario::dense, SEEDS);
 
         assertOccurred(counts, 50 * SEEDS, Stream.of("runs", "on-time ticks"));
@@ -65,10 +65,10 @@ class JobWalkTests {
     }
 
     private static Map<String, Integer> walk(LongFunction<Scenario> scenarios, int seeds) {
-        Long one = Long.getLong("walk.seed");
+        Long singleSeed = Long.getLong("walk.seed");
         Map<String, Integer> counts = new TreeMap<>();
-        (one == null ? LongStream.range(0, seeds) : LongStream.of(one)).forEach(seed -> {
-            StringBuilder trace = one == null ? null : new StringBuilder();
+        (singleSeed == null ? LongStream.range(0, seeds) : LongStream.of(singleSeed)).forEach(seed -> {
+            StringBuilder trace = singleSeed == null ? null : new StringBuilder();
             Throwable violation = catchThrowable(new JobWalk(scenarios.apply(seed), seed, counts, trace)::run);
             if (trace != null) {
                 System.out.println(trace);
@@ -88,7 +88,7 @@ class JobWalkTests {
     }
 
     @Test
-    void theSameSeedGivesTheSameTrace() {
+    void sameSeedProducesSameTrace() {
         for (long seed = 0; seed < 2; seed++) {
             assertThat(trace(seed)).contains("SUCCEEDED").isEqualTo(trace(seed));
         }
@@ -102,15 +102,15 @@ class JobWalkTests {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("io.coordination.job.JobMutations#all")
-    void aWeakenedRuleIsNoticed(Mutation mutation) {
-        mutation.assertNoticedWithin(1_000, seed -> run(Scenario.dense(seed), seed));
+    void weakenedRuleIsDetected(Mutation mutation) {
+        mutation.assertDetectedWithin(1_000, seed -> run(Scenario.dense(seed), seed));
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("io.coordination.job.JobMutations#ofOverdueJobs")
-    void aWrongReportOfOverdueJobsIsNoticed(Mutation mutation) {
+    void incorrectOverdueReportIsDetected(Mutation mutation) {
         Object unused = RARE_REFRESH.run(() -> {
-            mutation.assertNoticedWithin(50, seed -> run(Scenario.tenDays(), seed));
+            mutation.assertDetectedWithin(50, seed -> run(Scenario.tenDays(), seed));
             return mutation;
         });
     }

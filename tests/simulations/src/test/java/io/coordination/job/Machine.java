@@ -7,17 +7,17 @@ import io.coordination.time.TimeSource;
 /** The clocks and threads of one process, and the faults injected into it. */
 final class Machine implements TimeSource, Scheduler {
 
-    private static final long LARGEST_SKEW = 10 * 60_000;
-    private static final int MOST_READINGS_AT_ONCE = 100_000;
+    private static final long MAX_SKEW = 10 * 60_000;
+    private static final int MAX_READINGS_PER_INSTANT = 100_000;
 
     final String name;
     final long startedAt;
 
     /** The end of its last fault of any kind. */
-    long troubledUntil;
+    long faultyUntil;
 
     /** The end of the last fault that cut off this process, but not all other processes, from the store. */
-    long silencedUntil;
+    long isolatedUntil;
 
     long pausedUntil;
     long cutUntil;
@@ -40,7 +40,7 @@ final class Machine implements TimeSource, Scheduler {
         this.world = world;
         this.name = name;
         startedAt = world.now();
-        troubledUntil = startedAt;
+        faultyUntil = startedAt;
         drift = 1_000_000 / world.between(1, 50) * (world.oneIn(2) ? 1 : -1);
         origin = world.between(0, 1_000_000_000_000L) - drifted(world.nanos());
         stepWallClock();
@@ -51,26 +51,26 @@ final class Machine implements TimeSource, Scheduler {
     }
 
     void stepWallClock() {
-        skew = world.between(-LARGEST_SKEW, LARGEST_SKEW);
+        skew = world.between(-MAX_SKEW, MAX_SKEW);
     }
 
-    void troubleUntil(long time) {
-        troubledUntil = Math.max(troubledUntil, time);
+    void markFaultyUntil(long time) {
+        faultyUntil = Math.max(faultyUntil, time);
     }
 
-    void silenceUntil(long time) {
-        silencedUntil = Math.max(silencedUntil, time);
-        troubleUntil(time);
+    void markIsolatedUntil(long time) {
+        isolatedUntil = Math.max(isolatedUntil, time);
+        markFaultyUntil(time);
     }
 
     void pauseUntil(long time) {
         pausedUntil = Math.max(pausedUntil, time);
-        troubleUntil(time);
+        markFaultyUntil(time);
     }
 
     void kill() {
         isDead = true;
-        silenceUntil(Long.MAX_VALUE);
+        markIsolatedUntil(Long.MAX_VALUE);
     }
 
     @Override
@@ -83,7 +83,7 @@ final class Machine implements TimeSource, Scheduler {
         long nanos = world.nanos();
         readings = nanos == lastReading ? readings + 1 : 0;
         lastReading = nanos;
-        if (readings > MOST_READINGS_AT_ONCE) {
+        if (readings > MAX_READINGS_PER_INSTANT) {
             // Only an exception can end a loop in which no time passes
             world.require(false, "an instance spins", name);
             throw new IllegalStateException(name + " spins.");

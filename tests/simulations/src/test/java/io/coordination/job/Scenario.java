@@ -48,26 +48,26 @@ record Scenario(
         WalkJob daily = WalkJob.cron("daily", eachDayAt(2 * HOUR + 30 * MINUTE), "0 30 2 * * *");
         WalkJob hourly = WalkJob.cron("hourly", every(HOUR, 370 * DAY), "0 0 * * * *");
         // The two expressions share 14:00, and also 03:00 on the day when daylight saving time starts
-        WalkJob two = WalkJob.cron("two", eachDayAt(2 * HOUR, 3 * HOUR, 14 * HOUR), "0 0 2,14 * * *", "0 0 3,14 * * *");
+        WalkJob twoSchedules = WalkJob.cron("two", eachDayAt(2 * HOUR, 3 * HOUR, 14 * HOUR), "0 0 2,14 * * *", "0 0 3,14 * * *");
         WalkJob rate = WalkJob.rate(Duration.ofHours(17));
         WalkJob delay = WalkJob.delay(Duration.ofHours(19), Duration.ofMinutes(1));
         List<WalkJob> jobs = List.of(
                 daily,
-                daily.withBothChoices(10),
-                hourly.withBothChoices(10),
-                two,
-                two.withBothChoices(10),
+                daily.withRetriesAndCatchUp(10),
+                hourly.withRetriesAndCatchUp(10),
+                twoSchedules,
+                twoSchedules.withRetriesAndCatchUp(10),
                 rate,
-                rate.withBothChoices(10),
+                rate.withRetriesAndCatchUp(10),
                 delay,
-                delay.withBothChoices(10));
+                delay.withRetriesAndCatchUp(10));
         return new Scenario(jobs, 5, NEW_YEAR, length, DAY, 30 * SECOND, 5 * SECOND, faultGap, 3 * DAY);
     }
 
     /** Three jobs that tick about once per second, run for a minute with a fault every two seconds. */
     static Scenario dense(long seed) {
-        WalkJob second = WalkJob.cron("second", every(SECOND, 3 * MINUTE), "* * * * * *");
-        WalkJob two = WalkJob.cron(
+        WalkJob everySecond = WalkJob.cron("second", every(SECOND, 3 * MINUTE), "* * * * * *");
+        WalkJob twoSchedules = WalkJob.cron(
                 "two",
                 LongStream.concat(every(2 * SECOND, 3 * MINUTE), every(3 * SECOND, 3 * MINUTE)),
                 "*/2 * * * * *",
@@ -75,10 +75,10 @@ record Scenario(
         WalkJob rate = WalkJob.rate(Duration.ofMillis(1_300));
         WalkJob delay = WalkJob.delay(Duration.ofMillis(900), Duration.ofMillis(500));
         List<List<WalkJob>> choices = List.of(
-                List.of(second.withBothChoices(1), two, delay),
-                List.of(second, rate.withBothChoices(2), delay.withBothChoices(1)),
-                List.of(second.with(1, 2), two.withBothChoices(3), rate),
-                List.of(second.with(2, 0), second.with(0, 1), rate.with(1, 0)));
+                List.of(everySecond.withRetriesAndCatchUp(1), twoSchedules, delay),
+                List.of(everySecond, rate.withRetriesAndCatchUp(2), delay.withRetriesAndCatchUp(1)),
+                List.of(everySecond.with(1, 2), twoSchedules.withRetriesAndCatchUp(3), rate),
+                List.of(everySecond.with(2, 0), everySecond.with(0, 1), rate.with(1, 0)));
         List<WalkJob> jobs = choices.get(Math.floorMod(seed, choices.size()));
         return new Scenario(jobs, 3, NEW_YEAR, MINUTE, 30 * SECOND, 3 * SECOND, 150, 2 * SECOND, 8 * SECOND);
     }

@@ -54,7 +54,7 @@ final class SimulatedInstance implements JobStore {
 
     /** Whether the instance has had no fault since the given time, and no job has waited for a thread. */
     boolean isHealthySince(long time) {
-        return machine.troubledUntil < time && waitingCalls.isEmpty();
+        return machine.faultyUntil < time && waitingCalls.isEmpty();
     }
 
     // ---- the application's scheduler
@@ -74,7 +74,7 @@ final class SimulatedInstance implements JobStore {
         if (next == null) {
             freeThreads++;
         } else {
-            machine.troubleUntil(world.now());
+            machine.markFaultyUntil(world.now());
             machine.execute(next);
         }
     }
@@ -135,13 +135,13 @@ final class SimulatedInstance implements JobStore {
     }
 
     private void finish(Attempt attempt, Firing firing) {
-        boolean hasLostItsLease = !walk.lock(attempt.job).isHeldBy(attempt);
+        boolean hasLostLease = !walk.lock(attempt.job).isHeldBy(attempt);
         if (walk.hasFaults() && world.oneIn(isStopping ? 2 : 40)) {
             world.count("lost releases");
         } else {
             walk.lock(attempt.job).release(attempt);
         }
-        if (hasLostItsLease && world.oneIn(3)) {
+        if (hasLostLease && world.oneIn(3)) {
             // The fencing guard rejected the commit
             ended(attempt, Outcome.CRASHED);
             end(firing, new Ending.Aborted(new ArithmeticException()));
@@ -178,7 +178,7 @@ final class SimulatedInstance implements JobStore {
     /** The process exits after the grace period, as soon as the outcomes of its runs are stored. */
     void stop(long grace) {
         isStopping = true;
-        machine.troubleUntil(Long.MAX_VALUE);
+        machine.markFaultyUntil(Long.MAX_VALUE);
         registry.stop();
         machine.after(grace, () -> {
             Object unused = registry.flush().thenRun(machine::kill);
@@ -188,9 +188,9 @@ final class SimulatedInstance implements JobStore {
     /** Lets a query read the store instantly and without faults, so that nothing changes in the meantime. */
     <T> T inspect(Supplier<T> query) {
         isInspected = true;
-        T answer = query.get();
+        T result = query.get();
         isInspected = false;
-        return answer;
+        return result;
     }
 
     // ---- store access

@@ -21,7 +21,7 @@ final class SimulatedStore {
     /** Direct access that bypasses the network, for the checks. */
     final JobStore rows;
 
-    long awayUntil;
+    long unavailableUntil;
 
     private final World world;
     private final long lease;
@@ -38,7 +38,7 @@ final class SimulatedStore {
     }
 
     boolean isReachable(Machine caller) {
-        return !caller.isDead && world.now() >= Math.max(awayUntil, caller.cutUntil);
+        return !caller.isDead && world.now() >= Math.max(unavailableUntil, caller.cutUntil);
     }
 
     Rows read(Machine caller, List<String> jobs) {
@@ -46,14 +46,14 @@ final class SimulatedStore {
     }
 
     /** {@code afterWrite} receives each written change before the response is sent. */
-    Set<String> replace(Machine caller, List<Change> changes, Consumer<Change> afterwards) {
+    Set<String> replace(Machine caller, List<Change> changes, Consumer<Change> afterWrite) {
         return call(
                 caller,
                 () -> {
                     Set<String> written = write(caller, changes);
                     changes.stream()
                             .filter(change -> written.contains(change.job()))
-                            .forEach(afterwards);
+                            .forEach(afterWrite);
                     return written;
                 },
                 () -> writeLate(caller, changes));
@@ -69,8 +69,8 @@ final class SimulatedStore {
 
     private void writeLate(Machine caller, List<Change> changes) {
         if (world.oneIn(2)) {
-            long back = Math.max(world.now(), Math.max(awayUntil, caller.cutUntil));
-            world.at(back + world.between(0, world.oneIn(2) ? 20 : lease), () -> {
+            long availableAt = Math.max(world.now(), Math.max(unavailableUntil, caller.cutUntil));
+            world.at(availableAt + world.between(0, world.oneIn(2) ? 20 : lease), () -> {
                 if (!write(caller, changes).isEmpty()) {
                     world.count("late writes");
                 }
@@ -80,63 +80,63 @@ final class SimulatedStore {
 
     private <T> T call(Machine caller, Supplier<T> request, Runnable ifUndelivered) {
         if (caller.isDead || world.hasViolation()) {
-            throw new Unanswered();
+            throw new NoResponseException();
         }
         if (callers.contains(caller)) {
             world.count("overlapping calls of one instance");
         }
         callers.add(caller);
         try {
-            if (!travel(caller)) {
+            if (!transmit(caller)) {
                 ifUndelivered.run();
                 throw timeOut(caller);
             }
-            T answer = request.get();
-            if (!travel(caller)) {
+            T response = request.get();
+            if (!transmit(caller)) {
                 world.count("lost responses");
                 throw timeOut(caller);
             }
-            return answer;
+            return response;
         } finally {
             callers.remove(callers.size() - 1);
         }
     }
 
     /** Returns whether the message arrives. */
-    private boolean travel(Machine caller) {
+    private boolean transmit(Machine caller) {
         block(caller, Duration.ofNanos(world.between(100_000, world.oneIn(10) ? 8_000_000 : 1_500_000)));
         return isReachable(caller) && !(world.now() < caller.flakyUntil && world.oneIn(3));
     }
 
     /** Only the bottom call on the stack hangs, because it delays no other call. */
-    private Unanswered timeOut(Machine caller) {
+    private NoResponseException timeOut(Machine caller) {
         if (callers.size() == 1 && world.oneIn(3)) {
             long timeout = world.between(0, lease / 4);
-            caller.troubleUntil(world.now() + timeout);
+            caller.markFaultyUntil(world.now() + timeout);
             block(caller, Duration.ofMillis(timeout));
         }
-        return new Unanswered();
+        return new NoResponseException();
     }
 
     private void block(Machine caller, Duration duration) {
-        world.pass(duration);
+        world.advance(duration);
         while (world.now() < caller.pausedUntil) {
             // The calls below this one cannot return either
             for (Machine below : callers) {
                 if (below.pausedUntil < caller.pausedUntil) {
                     below.pauseUntil(caller.pausedUntil);
-                    below.silenceUntil(caller.pausedUntil);
+                    below.markIsolatedUntil(caller.pausedUntil);
                 }
             }
-            world.pass(Duration.ofMillis(caller.pausedUntil - world.now()));
+            world.advance(Duration.ofMillis(caller.pausedUntil - world.now()));
         }
     }
 
-    private static final class Unanswered extends RuntimeException {
+    private static final class NoResponseException extends RuntimeException {
 
         private static final long serialVersionUID = 1;
 
-        Unanswered() {
+        NoResponseException() {
             super("The store is not responding.", null, false, false);
         }
     }

@@ -36,30 +36,30 @@ class StoreCallsTests {
 
     @ParameterizedTest(name = "{0} threads")
     @ValueSource(ints = {1, 8})
-    void fiveHundredJobsCostAFewCallsForEachRun(int threads) {
+    void fiveHundredJobsNeedFewCallsPerRun(int threads) {
         List<String> jobs = start(500, EACH_MINUTE, threads);
 
-        pass(PERIOD);
+        advance(PERIOD);
 
         assertThat(runs).containsExactlyInAnyOrderElementsOf(jobs);
         assertThat(store.calls).isLessThanOrEqualTo(4 * jobs.size());
     }
 
     @Test
-    void oneJobCostsAFewCallsForEachInstance() {
+    void oneJobNeedsFewCallsPerInstance() {
         start(1, EACH_MINUTE, 1);
 
-        pass(PERIOD);
+        advance(PERIOD);
 
         assertThat(runs).hasSize(1);
         assertThat(store.calls).isLessThanOrEqualTo(4 * INSTANCES);
     }
 
     @Test
-    void jobsThatAreNotDueCostEachInstanceOneCallInFiveMinutes() {
+    void idleJobsNeedOneCallPerInstanceEveryFiveMinutes() {
         start(500, new Schedule.Cron("never", time -> null), 1);
 
-        pass(Duration.ofMinutes(5));
+        advance(Duration.ofMinutes(5));
 
         assertThat(store.calls).isEqualTo(INSTANCES);
     }
@@ -78,7 +78,7 @@ class StoreCallsTests {
         return jobs;
     }
 
-    private void pass(Duration duration) {
+    private void advance(Duration duration) {
         for (long second = 0; second < duration.toSeconds(); second++) {
             time.advance(Duration.ofSeconds(1));
             settle();

@@ -57,10 +57,10 @@ final class TickInvariants {
                 + (change.history() + change.next().state()).replace("\n", " | "));
         JobText.history(change.history()).forEach(run -> recorded(writer, run));
         Claim running = JobText.state(job.name(), change.next()).running();
-        Attempt before = stored;
-        if (before != null && !before.claim.isSameAs(running)) {
-            world.require(running == null, "a claim replaces another claim", before);
-            world.require(!before.hasStarted || before.recorded != null, "a run is missing from the history", before);
+        Attempt previous = stored;
+        if (previous != null && !previous.claim.isSameAs(running)) {
+            world.require(running == null, "a claim replaces another claim", previous);
+            world.require(!previous.hasStarted || previous.recorded != null, "a run is missing from the history", previous);
             history.closed();
             occupiedUntil = world.now();
         }
@@ -71,7 +71,7 @@ final class TickInvariants {
                         .findAny()
                         .orElseGet(() -> claimed(new Attempt(job.name(), writer, running)));
         world.require(
-                stored == null || stored.equals(before) || stored.recorded == null || stored.equals(lastRecorded),
+                stored == null || stored.equals(previous) || stored.recorded == null || stored.equals(lastRecorded),
                 "a crashed run claims the job again after a later run",
                 job.name());
         writtenAt = world.now();
@@ -116,8 +116,8 @@ final class TickInvariants {
 
     private void recorded(Machine writer, JobRun run) {
         Attempt attempt = attemptsOf(run.tick()).stream()
-                .filter(each ->
-                        each.claim.startedAt().equals(run.startedAt()) && each.machine.name.equals(run.instance()))
+                .filter(candidate ->
+                        candidate.claim.startedAt().equals(run.startedAt()) && candidate.machine.name.equals(run.instance()))
                 .findAny()
                 .orElse(null);
         lastRecorded = attempt;
@@ -129,7 +129,7 @@ final class TickInvariants {
             world.require(
                     world.now() - writtenAt >= lease - TOLERANCE, "a crash is recorded within the lease", attempt);
             world.require(
-                    !attempt.isAnswered || attempt.machine.silencedUntil >= writtenAt,
+                    !attempt.isConfirmed || attempt.machine.isolatedUntil >= writtenAt,
                     "a healthy instance is considered crashed",
                     attempt);
             world.count(attempt.machine.isDead ? "crashes" : "false suspicions");
@@ -145,7 +145,7 @@ final class TickInvariants {
             world.require(false, "a run begins without a claim", job.name() + " " + tick + " on " + machine.name);
             return null;
         }
-        attempt.isAnswered = true;
+        attempt.isConfirmed = true;
         forgetEndedRuns();
         active.forEach(other -> world.require(isExcused(attempt, other), "two runs overlap", List.of(other, attempt)));
         active.add(attempt);
@@ -165,8 +165,8 @@ final class TickInvariants {
     }
 
     /** Whether a crash explains the two attempts. Each crash was already checked when it was recorded. */
-    private static boolean isExcused(Attempt one, Attempt other) {
-        return one.wasTakenForCrashed || other.wasTakenForCrashed;
+    private static boolean isExcused(Attempt attempt, Attempt other) {
+        return attempt.wasConsideredCrashed || other.wasConsideredCrashed;
     }
 
     // ---- liveness
@@ -187,7 +187,7 @@ final class TickInvariants {
      * Requires a claim, given that this instance and the store have been available since a tick was due at the given
      * time.
      */
-    void requireAClaimSince(long time, Machine healthy) {
+    void requireClaimSince(long time, Machine healthy) {
         forgetEndedRuns();
         world.count("on-time ticks");
         world.require(
@@ -199,7 +199,7 @@ final class TickInvariants {
     /** Called long after the faults ended at {@code time}. */
     void requireAllTicksUntil(long time) {
         world.require(stored == null || stored.claimedAt() > time, "a claim stays in the store", job.name());
-        if (!job.hasBothChoices()) {
+        if (!job.hasRetriesAndCatchUp()) {
             return;
         }
         long first = job.expected() instanceof ExpectedTicks.Listed
@@ -215,7 +215,7 @@ final class TickInvariants {
                 world.count("ticks that have used up their retries");
                 world.require(
                         attempts.stream()
-                                        .filter(each -> each.wasTakenForCrashed)
+                                        .filter(candidate -> candidate.wasConsideredCrashed)
                                         .count()
                                 > job.retries(),
                         "a tick is lost although retries and catch-up are enabled",

@@ -17,20 +17,20 @@ final class Traps {
         AFTER_THE_END_IS_WRITTEN
     }
 
-    private record Place(String job, Point point) {}
+    private record Location(String job, Point point) {}
 
-    private final Map<Place, Consumer<SimulatedInstance>> faults = new HashMap<>();
+    private final Map<Location, Consumer<SimulatedInstance>> faults = new HashMap<>();
 
     void set(String job, Point point, Consumer<SimulatedInstance> fault) {
-        faults.put(new Place(job, point), fault);
+        faults.put(new Location(job, point), fault);
     }
 
     boolean isSet(String job, Point point) {
-        return faults.containsKey(new Place(job, point));
+        return faults.containsKey(new Location(job, point));
     }
 
     void reached(String job, Point point, SimulatedInstance instance) {
-        Consumer<SimulatedInstance> fault = faults.remove(new Place(job, point));
+        Consumer<SimulatedInstance> fault = faults.remove(new Location(job, point));
         if (fault != null) {
             fault.accept(instance);
         }

@@ -32,9 +32,9 @@ record WalkJob(
     private static Schedule.Cron cached(Schedule.Cron cron) {
         NavigableMap<Instant, Instant> earliestArguments = new TreeMap<>();
         return new Schedule.Cron(cron.expression(), after -> {
-            Map.Entry<Instant, Instant> known = earliestArguments.higherEntry(after);
-            if (known != null && !after.isBefore(known.getValue())) {
-                return known.getKey();
+            Map.Entry<Instant, Instant> cachedEntry = earliestArguments.higherEntry(after);
+            if (cachedEntry != null && !after.isBefore(cachedEntry.getValue())) {
+                return cachedEntry.getKey();
             }
             Instant next = Objects.requireNonNull(cron.next().apply(after));
             earliestArguments.put(next, after);
@@ -68,11 +68,11 @@ record WalkJob(
     }
 
     /** Uses the maximum catchUp, which covers the longest outage of any walk. */
-    WalkJob withBothChoices(int retriesAfterCrash) {
+    WalkJob withRetriesAndCatchUp(int retriesAfterCrash) {
         return with(retriesAfterCrash, JobSettings.MAXIMUM_CATCH_UP);
     }
 
-    boolean hasBothChoices() {
+    boolean hasRetriesAndCatchUp() {
         return retries > 0 && catchUp == JobSettings.MAXIMUM_CATCH_UP;
     }
 

@@ -61,12 +61,12 @@ final class World {
     /**
      * Advances time and runs other events in the meantime. An event may also call this, to simulate a blocked thread.
      */
-    void pass(Duration duration) {
+    void advance(Duration duration) {
         time.advance(duration);
     }
 
-    long between(long least, long most) {
-        return random.nextLong(least, most + 1);
+    long between(long min, long max) {
+        return random.nextLong(min, max + 1);
     }
 
     boolean oneIn(int cases) {
@@ -90,8 +90,8 @@ final class World {
         }
     }
 
-    void require(boolean holds, String fault, Object subject) {
-        if (!holds && violation == null) {
+    void require(boolean condition, String fault, Object subject) {
+        if (!condition && violation == null) {
             violation = new AssertionError(fault + "\nat " + Instant.ofEpochMilli(now()) + ": " + subject);
         }
     }

@@ -35,20 +35,20 @@ final class Actors {
             @Nullable Semaphore sleeper) {}
 
     /** The group for tasks that belong to no process. */
-    final Group world = new Group();
+    final Group global = new Group();
 
-    private final PriorityQueue<Event> agenda =
+    private final PriorityQueue<Event> eventQueue =
             new PriorityQueue<>(Comparator.comparingLong(Event::at).thenComparingLong(Event::number));
     private final CompletableFuture<Boolean> done = new CompletableFuture<>();
     private long now = 1;
-    private long events;
+    private long eventCount;
 
     long now() {
         return now;
     }
 
-    void start(Group group, long after, Runnable task) {
-        agenda.add(new Event(now + Math.max(0, after), events++, group, task, null));
+    void start(Group group, long delay, Runnable task) {
+        eventQueue.add(new Event(now + Math.max(0, delay), eventCount++, group, task, null));
     }
 
     /**
@@ -57,7 +57,7 @@ final class Actors {
      */
     void sleep(Group group, long nanos) {
         Semaphore sleeper = new Semaphore(0);
-        agenda.add(new Event(now + Math.max(0, nanos), events++, group, null, sleeper));
+        eventQueue.add(new Event(now + Math.max(0, nanos), eventCount++, group, null, sleeper));
         Event next = next();
         if (next.sleeper() == null) {
             THREADS.execute(() -> runFrom(next));
@@ -72,8 +72,8 @@ final class Actors {
         THREADS.execute(() -> runFrom(next()));
         try {
             boolean unused = done.get(Duration.ofMinutes(1).toSeconds(), TimeUnit.SECONDS);
-        } catch (ExecutionException failed) {
-            throw new IllegalStateException("a task threw " + failed.getCause(), failed.getCause());
+        } catch (ExecutionException failure) {
+            throw new IllegalStateException("a task threw " + failure.getCause(), failure.getCause());
         } catch (InterruptedException | TimeoutException blocked) {
             throw new IllegalStateException("a task is blocked outside of virtual time", blocked);
         }
@@ -98,10 +98,10 @@ final class Actors {
     }
 
     private @Nullable Event next() {
-        for (Event event = agenda.poll(); event != null; event = agenda.poll()) {
+        for (Event event = eventQueue.poll(); event != null; event = eventQueue.poll()) {
             Group group = event.group();
             if (!group.isDead && group.pausedUntil > event.at()) {
-                agenda.add(new Event(group.pausedUntil, events++, group, event.task(), event.sleeper()));
+                eventQueue.add(new Event(group.pausedUntil, eventCount++, group, event.task(), event.sleeper()));
             } else if (!group.isDead || event.sleeper() != null) {
                 now = event.at();
                 return event;

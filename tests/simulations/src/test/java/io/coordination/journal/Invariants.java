@@ -33,10 +33,10 @@ final class Invariants {
         this.walk = walk;
     }
 
-    void that(boolean holds, String rule, Object subject) {
-        if (!holds && violation == null) {
+    void require(boolean condition, String rule, Object subject) {
+        if (!condition && violation == null) {
             violation = rule + "\nat " + subject;
-            walk.say("violation:", rule, subject);
+            walk.log("violation:", rule, subject);
         }
     }
 
@@ -45,8 +45,8 @@ final class Invariants {
         return violation;
     }
 
-    WalkStep add(Function<String, WalkStep> named) {
-        WalkStep step = named.apply("s" + steps.size());
+    WalkStep add(Function<String, WalkStep> stepFactory) {
+        WalkStep step = stepFactory.apply("s" + steps.size());
         steps.put(step.name, step);
         return step;
     }
@@ -73,11 +73,11 @@ final class Invariants {
         }
         step.writtenId = intent.attemptId();
         if (isCopy && !step.usesAttemptId) {
-            that(
+            require(
                     !intent.hasRollback() || intent.hasId() || step.operationId == null,
                     "a repeated rollback may undo a later call",
                     step);
-            step.isLeftOut |= !intent.hasRollback() && begunIn(attempt).stream().anyMatch(this::isCalledAgain);
+            step.isLateEffectKept |= !intent.hasRollback() && begunIn(attempt).stream().anyMatch(this::isCalledAgain);
         }
     }
 
@@ -88,18 +88,18 @@ final class Invariants {
     }
 
     void begins(WalkStep step, String id) {
-        walk.say(step.instance, step, "begins as", id, "within", step.outer, "with id", step.operationId);
-        that(step.rollbacks == step.recoveries, "a body runs after its own rollback", step);
+        walk.log(step.instance, step, "begins as", id, "within", step.outer, "with id", step.operationId);
+        require(step.rollbacks == step.recoveries, "a body runs after its own rollback", step);
         step.id = id;
         End verdict = verdicts.get(step.attempt());
-        that(verdict == null || !verdict.isSuccess(), "a body runs after the success", step);
+        require(verdict == null || !verdict.isSuccess(), "a body runs after the success", step);
     }
 
     void holdsLock(WalkStep root) {
-        walk.say(root.instance, root, "holds the lock");
+        walk.log(root.instance, root, "holds the lock");
         for (WalkStep earlier : steps.values()) {
-            boolean isHalfDone = earlier.isLocked && needsRollback(earlier) && earlier.undoneEffects < 0;
-            that(!isHalfDone, "a holder of the lock builds on half-done work", earlier);
+            boolean isIncomplete = earlier.isLocked && needsRollback(earlier) && earlier.undoneEffects < 0;
+            require(!isIncomplete, "a holder of the lock builds on half-done work", earlier);
         }
     }
 
@@ -107,22 +107,22 @@ final class Invariants {
         String attempt = Intent.attemptOf(verdict.stepId());
         End earlier = verdicts.putIfAbsent(attempt, verdict);
         if (verdict.isSuccess()) {
-            that(earlier == null, "a success is committed after an abort", attempt);
+            require(earlier == null, "a success is committed after an abort", attempt);
             begunIn(attempt).stream().filter(step -> verdict.keeps(step.id)).forEach(this::keep);
             walk.count(verdict.excluded().isEmpty() ? "successes" : "partial successes");
         } else if (!writer.equals(owner) && walk.isAlive(owner)) {
             walk.count("wrong suspicions");
-            that(!walk.isCalm, "an owner is suspected because of an outage", attempt);
+            require(!walk.isCalm, "an owner is suspected because of an outage", attempt);
         }
     }
 
     private void keep(WalkStep step) {
-        that(step.counts(), "a success keeps a step that has failed", step);
-        that(step.rollbacks == 0, "a kept step is undone", step);
+        require(step.hasFullyReturned(), "a success keeps a step that has failed", step);
+        require(step.rollbacks == 0, "a kept step is undone", step);
         long now = walk.actors.now();
         for (WalkStep other : steps.values()) {
             boolean isRetained = other.isKept && now - other.keptAt < JournalWalk.RETENTION;
-            that(
+            require(
                     !isRetained || step.operationId == null || !step.operationId.equals(other.operationId),
                     "an id has succeeded twice",
                     step);
@@ -135,27 +135,27 @@ final class Invariants {
     void committed(WalkStep step) {
         step.effects++;
         if (step.hasBegun()) {
-            that(step.outer == null ? step.isKept : step.recoveries == 0, "a transaction commits after an abort", step);
+            require(step.outer == null ? step.isKept : step.recoveries == 0, "a transaction commits after an abort", step);
         }
     }
 
     /** Called when a caller without a transaction has received a result. */
-    void answered(WalkStep root, @Nullable String result) {
+    void resultReturned(WalkStep root, @Nullable String result) {
         WalkStep source = result == null ? null : find(result);
         if (source != root) {
             walk.count("stored results");
         }
-        that(
+        require(
                 root.kind == Kind.PLAIN || source != null && source.isKept,
                 "a caller gets the result of a step that is not kept",
                 root);
     }
 
     void undoes(WalkStep step, SimulatedInstance instance, RollbackContext context, boolean isRecovery) {
-        that(!step.isKept, "a kept step is undone", step);
-        that(!step.hasBegun() || step.id.equals(context.attemptId()), "a rollback has another attempt id", step);
+        require(!step.isKept, "a kept step is undone", step);
+        require(!step.hasBegun() || step.id.equals(context.attemptId()), "a rollback has another attempt id", step);
         boolean overlaps = step.undoneBy != null && !step.undoneBy.tasks.isDead;
-        that(!walk.isCalm || !overlaps, "two instances undo a step without a suspicion", step);
+        require(!walk.isCalm || !overlaps, "two instances undo a step without a suspicion", step);
         if (isRecovery) {
             recovers(step, context);
         }
@@ -166,19 +166,19 @@ final class Invariants {
     private void recovers(WalkStep step, RollbackContext context) {
         String attempt = Intent.attemptOf(context.attemptId());
         step.recoveries++;
-        that(verdicts.containsKey(attempt), "a recovery undoes a step before the verdict", step);
-        that(
+        require(verdicts.containsKey(attempt), "a recovery undoes a step before the verdict", step);
+        require(
                 context.result() != null || step.outer == null || !step.hasReturned || !step.hasBegun(),
                 "a rollback lacks the result of its step",
                 step);
         if (!repeated.contains(attempt)) {
-            that(
+            require(
                     step.flaw != Flaw.KILLS || !walk.hasFlaws || step.recoveries <= StoredAttempt.MAXIMUM_CRASHES,
                     "a rollback keeps killing instances",
                     step);
             for (WalkStep other : begunIn(attempt)) {
                 boolean isLater = other.id.compareTo(context.attemptId()) > 0;
-                that(!isLater || !needsRollback(other) || other.rollbacks > 0, "a step is undone out of order", step);
+                require(!isLater || !needsRollback(other) || other.rollbacks > 0, "a step is undone out of order", step);
             }
         }
     }
@@ -197,7 +197,7 @@ final class Invariants {
     WalkStep unsettled(Set<String> stuck) {
         return steps.values().stream()
                 .filter(step -> needsRollback(step) && !stuck.contains(step.id))
-                .filter(step -> step.undoneEffects < (step.instance.tasks.isDead || step.isLeftOut ? 0 : step.effects))
+                .filter(step -> step.undoneEffects < (step.instance.tasks.isDead || step.isLateEffectKept ? 0 : step.effects))
                 .findFirst()
                 .orElse(null);
     }

@@ -17,10 +17,10 @@ final class JournalMutations {
     private JournalMutations() {}
 
     static Stream<Mutation> all() {
-        return Stream.concat(ofOwners(), ofRecovery());
+        return Stream.concat(ownerMutations(), recoveryMutations());
     }
 
-    private static Stream<Mutation> ofOwners() {
+    private static Stream<Mutation> ownerMutations() {
         return Stream.of(
                 new Mutation(
                         "an owner undoes a step while its success may arrive",
@@ -33,17 +33,17 @@ final class JournalMutations {
                 new Mutation(
                         "a success sent with its commit is assumed never to arrive late",
                         KEPT_IS_UNDONE + "|" + LATE_COMMIT,
-                        Mutant.of(Attempt.class, "void mayArriveLater() {", "$0 if (true) return;")),
+                        Mutant.of(Attempt.class, "void markUnanswered() {", "$0 if (true) return;")),
                 new Mutation(
                         "a commit counts although the insert of the verdict has failed",
                         LOST,
-                        Mutant.of(RunningAttempt.class, "isInserted && carrier", "carrier")),
+                        Mutant.of(RunningAttempt.class, "isInserted && verdictTransaction", "verdictTransaction")),
                 new Mutation(
                         "a transaction commits although another verdict exists",
                         LATE_COMMIT,
                         Mutant.of(
                                 RunningAttempt.class,
-                                "attempt.decided(false)); throw refusal(null);",
+                                "attempt.decided(false)); throw notCommittedError(null);",
                                 "attempt.decided(attempt != null));")),
                 new Mutation(
                         "an abort counts as the owner's success",
@@ -75,15 +75,15 @@ final class JournalMutations {
                 new Mutation(
                         "an owner deletes a step whose rollback has failed",
                         LOST,
-                        Mutant.of(Attempt.class, "!left.isEmpty() && verdict != Verdict.FORGOTTEN", "false")),
+                        Mutant.of(Attempt.class, "!pendingRollbacks.isEmpty() && verdict != Verdict.FORGOTTEN", "false")),
                 new Mutation(
                         "an owner deletes an attempt that is in doubt",
                         LOST + "|an id has succeeded twice",
-                        Mutant.of(Attempt.class, "if (isInDoubt || !left", "if (!isInDoubt && !left")),
+                        Mutant.of(Attempt.class, "if (isInDoubt || !pendingRollbacks", "if (!isInDoubt && !pendingRollbacks")),
                 new Mutation(
                         "an owner does not retry closing an attempt",
                         LOST + "|an attempt stays open",
-                        Mutant.of(Closings.class, "failed.add(closing); retrying", "retrying")),
+                        Mutant.of(AttemptCloser.class, "pendingRetries.add(closing); retryTask", "retryTask")),
                 new Mutation(
                         "a late effect is not undone again",
                         LOST,
@@ -91,7 +91,7 @@ final class JournalMutations {
                 new Mutation(
                         "a repeated rollback ignores a later call",
                         "a repeated rollback may undo a later call",
-                        Mutant.of(LateSteps.class, "step.needsRollback() && !isLeftOut", "step.needsRollback()")),
+                        Mutant.of(LateSteps.class, "step.needsRollback() && !isSkipped", "step.needsRollback()")),
                 new Mutation(
                         "a success releases its id",
                         "an id has succeeded twice",
@@ -102,7 +102,7 @@ final class JournalMutations {
                         Mutant.of(StoredAttempt.class, "return isKept(step) ||", "return true ||")));
     }
 
-    private static Stream<Mutation> ofRecovery() {
+    private static Stream<Mutation> recoveryMutations() {
         return Stream.of(
                 new Mutation(
                         "a recovery commits no verdict",
@@ -119,7 +119,7 @@ final class JournalMutations {
                 new Mutation(
                         "a recovery undoes the first step first",
                         OUT_OF_ORDER,
-                        Mutant.of(StoredAttempt.class, "Collections.reverse(unkept);", "")),
+                        Mutant.of(StoredAttempt.class, "Collections.reverse(stepsToUndo);", "")),
                 new Mutation(
                         "a recovery closes an attempt whose rollback has failed",
                         LOST,
@@ -130,11 +130,11 @@ final class JournalMutations {
                 new Mutation(
                         "a recovery continues without its claim",
                         "two instances undo a step without a suspicion",
-                        Mutant.of(Takeover.class, "!journal.replace(rootId, seen, claim)", "$0 && false")),
+                        Mutant.of(Takeover.class, "!journal.replace(rootId, observed, claim)", "$0 && false")),
                 new Mutation(
                         "the next holder proceeds although an attempt is still open",
                         "a holder of the lock builds on half-done work",
-                        Mutant.of(LockGuard.class, "if (left == null)", "if (left == null || true)")),
+                        Mutant.of(LockGuard.class, "if (unfinished == null)", "if (unfinished == null || true)")),
                 new Mutation(
                         "a rollback attempt that kills its instance is not counted",
                         "a rollback keeps killing instances",

@@ -72,13 +72,13 @@ final class JournalWalk {
 
     /** @throws IllegalStateException if a rule is violated; the first line of the message names the rule */
     void run() {
-        actors.start(actors.world, 0, () -> {
+        actors.start(actors.global, 0, () -> {
             try {
                 callWithFaults();
                 heal();
             } finally {
                 instances.forEach(SimulatedInstance::close);
-                actors.world.isDead = invariants.violation() != null;
+                actors.global.isDead = invariants.violation() != null;
             }
         });
         actors.run();
@@ -92,7 +92,7 @@ final class JournalWalk {
             instances.add(new SimulatedInstance(this, started++));
         }
         for (int call = 0; call < CALLS && invariants.violation() == null; call++) {
-            actors.sleep(actors.world, upTo(random.nextInt(3) == 0 ? LEASE : LEASE / 20));
+            actors.sleep(actors.global, randomUpTo(random.nextInt(3) == 0 ? LEASE : LEASE / 20));
             SimulatedInstance instance = instances.get(random.nextInt(INSTANCES));
             actors.start(instance.tasks, 0, () -> {
                 pending++;
@@ -103,18 +103,18 @@ final class JournalWalk {
                 }
             });
             if (isCalm && random.nextInt(5) == 0) {
-                actors.start(actors.world, upTo(LEASE / 20), this::harmCalmly);
+                actors.start(actors.global, randomUpTo(LEASE / 20), this::injectKillOrOutage);
             }
         }
-        actors.sleep(actors.world, LEASE);
+        actors.sleep(actors.global, LEASE);
         hasFaults = false;
     }
 
     private void heal() {
-        say("faults stop");
-        await(() -> pending == 0 && instances.stream().allMatch(this::isWell), "a call never ends");
+        log("faults stop");
+        await(() -> pending == 0 && instances.stream().allMatch(this::isHealthy), "a call never ends");
         awaitSettled();
-        say("an operator fixes the rollbacks");
+        log("an operator fixes the rollbacks");
         hasFlaws = false;
         await(
                 () -> {
@@ -129,10 +129,10 @@ final class JournalWalk {
         awaitSettled();
         await(() -> !tables.hasSteps(), "steps remain after the retention");
         // An end row that is written after its step was deleted is never removed
-        invariants.that(!isCalm || !tables.hasEnds(), "ends remain after the retention", "the end");
+        invariants.require(!isCalm || !tables.hasEnds(), "ends remain after the retention", "the end");
     }
 
-    private boolean isWell(SimulatedInstance instance) {
+    private boolean isHealthy(SimulatedInstance instance) {
         return !instance.isDisconnected() && instance.tasks.pausedUntil < actors.now();
     }
 
@@ -147,47 +147,47 @@ final class JournalWalk {
                 .collect(Collectors.toSet());
     }
 
-    private void await(BooleanSupplier condition, String otherwise) {
-        for (int left = 40; invariants.violation() == null && !condition.getAsBoolean(); left--) {
-            invariants.that(left > 0, otherwise, String.valueOf(invariants.unsettled(stuckSteps())));
-            actors.sleep(actors.world, LEASE);
+    private void await(BooleanSupplier condition, String violation) {
+        for (int remaining = 40; invariants.violation() == null && !condition.getAsBoolean(); remaining--) {
+            invariants.require(remaining > 0, violation, String.valueOf(invariants.unsettled(stuckSteps())));
+            actors.sleep(actors.global, LEASE);
         }
     }
 
     /** Returns whether to inject a fault now, with a probability of one in the given number. */
-    boolean strikes(int times) {
-        return hasFaults && !isCalm && random.nextInt(times) == 0;
+    boolean shouldInjectFault(int oneIn) {
+        return hasFaults && !isCalm && random.nextInt(oneIn) == 0;
     }
 
-    void harm(SimulatedInstance instance) {
-        long until = actors.now() + (random.nextInt(4) == 0 ? RETENTION + LEASE : 0) + upTo(3 * LEASE);
+    void injectFault(SimulatedInstance instance) {
+        long until = actors.now() + (random.nextInt(4) == 0 ? RETENTION + LEASE : 0) + randomUpTo(3 * LEASE);
         int kind = random.nextInt(5);
         if (kind == 0) {
             kill(instance);
         } else if (kind == 1) {
-            say(instance, "is disconnected until", until / 1_000_000);
+            log(instance, "is disconnected until", until / 1_000_000);
             count("disconnections");
             instance.disconnectedUntil = until;
         } else {
-            say(instance, "is paused until", until / 1_000_000);
+            log(instance, "is paused until", until / 1_000_000);
             count("pauses");
             instance.tasks.pausedUntil = until;
         }
     }
 
-    private void harmCalmly() {
+    private void injectKillOrOutage() {
         if (random.nextBoolean()) {
             kill(instances.get(random.nextInt(INSTANCES)));
         } else if (actors.now() > outageUntil + LEASE) {
-            outageUntil = actors.now() + upTo(2 * LEASE);
-            say("the database is down until", outageUntil / 1_000_000);
+            outageUntil = actors.now() + randomUpTo(2 * LEASE);
+            log("the database is down until", outageUntil / 1_000_000);
             count("outages");
         }
     }
 
     /** Kills an instance and replaces it with a new process. */
     void kill(SimulatedInstance instance) {
-        say(instance, "is killed");
+        log(instance, "is killed");
         count("kills");
         instance.close();
         instances.set(instances.indexOf(instance), new SimulatedInstance(this, started++));
@@ -201,19 +201,19 @@ final class JournalWalk {
      * Makes the database execute a statement after its client has given up. The delay is always shorter than the
      * retention.
      */
-    void later(Runnable action) {
+    void runLate(Runnable action) {
         pending++;
-        actors.start(actors.world, upTo(random.nextBoolean() ? LEASE / 10 : 2 * LEASE), () -> {
+        actors.start(actors.global, randomUpTo(random.nextBoolean() ? LEASE / 10 : 2 * LEASE), () -> {
             pending--;
             try {
                 action.run();
             } catch (SimulatedJournal.NoAnswerException blocked) {
-                say("a late statement fails");
+                log("a late statement fails");
             }
         });
     }
 
-    long upTo(long nanos) {
+    long randomUpTo(long nanos) {
         return (long) (random.nextDouble() * nanos);
     }
 
@@ -221,17 +221,17 @@ final class JournalWalk {
         counts.merge(event, 1, Integer::sum);
     }
 
-    void say(@Nullable Object... words) {
+    void log(@Nullable Object... words) {
         if (trace != null) {
             trace.append(actors.now() / 1_000_000);
-            Arrays.stream(words).forEach(word -> trace.append(' ').append(inShort(word)));
+            Arrays.stream(words).forEach(word -> trace.append(' ').append(abbreviate(word)));
             trace.append('\n');
         }
     }
 
-    private static Object inShort(@Nullable Object value) {
+    private static Object abbreviate(@Nullable Object value) {
         if (value instanceof List<?> list) {
-            return list.stream().map(JournalWalk::inShort).toList();
+            return list.stream().map(JournalWalk::abbreviate).toList();
         }
         if (value instanceof Change change) {
             return change.kind() + " " + change.step().id();
@@ -240,7 +240,7 @@ final class JournalWalk {
             return (end.isSuccess() ? "success " : "abort ") + end.stepId() + end.excluded();
         }
         if (value instanceof StoredStep step) {
-            return step.id() + " " + step.progress().state() + " " + inShort(step.end());
+            return step.id() + " " + step.progress().state() + " " + abbreviate(step.end());
         }
         return String.valueOf(value);
     }

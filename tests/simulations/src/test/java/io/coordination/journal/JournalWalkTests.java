@@ -27,23 +27,23 @@ class JournalWalkTests {
     private static final Logger LOG = (Logger) LoggerFactory.getLogger("io.coordination.operation");
 
     @BeforeAll
-    static void prepareTheShippedCode() {
+    static void installVirtualWaits() {
         SimulatedInstance.VIRTUAL_WAITS.install();
         LOG.setLevel(Level.OFF);
     }
 
     @AfterAll
-    static void restoreTheShippedCode() {
+    static void uninstallVirtualWaits() {
         SimulatedInstance.VIRTUAL_WAITS.uninstall();
         LOG.setLevel(null);
     }
 
     @Test
-    void eachStepIsKeptUndoneOrStuckAndNoSuccessIsUndone() {
-        Long one = Long.getLong("walk.seed");
-        Map<String, Integer> counts = walk(one == null ? LongStream.range(0, SEEDS) : LongStream.of(one));
-        if (one != null) {
-            System.out.println(trace(one));
+    void everyStepEndsUpKeptUndoneOrStuck() {
+        Long selectedSeed = Long.getLong("walk.seed");
+        Map<String, Integer> counts = walk(selectedSeed == null ? LongStream.range(0, SEEDS) : LongStream.of(selectedSeed));
+        if (selectedSeed != null) {
+            System.out.println(trace(selectedSeed));
             return;
         }
 
@@ -74,7 +74,7 @@ class JournalWalkTests {
     }
 
     @Test
-    void theSameSeedGivesTheSameTrace() {
+    void sameSeedProducesSameTrace() {
         for (long seed = 0; seed < 4; seed++) {
             assertThat(trace(seed)).contains("takes effect").isEqualTo(trace(seed));
         }
@@ -88,7 +88,7 @@ class JournalWalkTests {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("io.coordination.journal.JournalMutations#all")
-    void aWeakenedRuleIsNoticed(Mutation mutation) {
-        mutation.assertNoticedWithin(1_000, seed -> new JournalWalk(seed, new TreeMap<>(), null).run());
+    void weakenedRuleIsDetected(Mutation mutation) {
+        mutation.assertDetectedWithin(1_000, seed -> new JournalWalk(seed, new TreeMap<>(), null).run());
     }
 }

@@ -55,14 +55,14 @@ final class Sagas {
             if (random.nextInt(4) > 0) {
                 String result = execute(root);
                 instance.ensureAlive();
-                invariants.answered(root, result);
+                invariants.resultReturned(root, result);
             } else {
                 callInTransaction(root);
             }
         } catch (Exception failure) {
-            walk.say(instance, root, "throws", failure.getClass().getSimpleName());
-            if (failure instanceof DurableOperationException refusal) {
-                walk.count(refusal.reason().name());
+            walk.log(instance, root, "throws", failure.getClass().getSimpleName());
+            if (failure instanceof DurableOperationException rejection) {
+                walk.count(rejection.reason().name());
             }
         }
     }
@@ -82,8 +82,8 @@ final class Sagas {
     }
 
     private WalkStep newStep(@Nullable WalkStep outer) {
-        int dice = random.nextInt(10);
-        Kind kind = dice == 0 ? Kind.WITHOUT_ROLLBACK : dice == 1 && outer == null ? Kind.PLAIN : Kind.DURABLE;
+        int roll = random.nextInt(10);
+        Kind kind = roll == 0 ? Kind.WITHOUT_ROLLBACK : roll == 1 && outer == null ? Kind.PLAIN : Kind.DURABLE;
         String id = kind != Kind.PLAIN && random.nextInt(3) == 0
                 ? (outer == null ? "order-" : "item-") + kind + "-" + random.nextInt(3)
                 : null;
@@ -154,8 +154,8 @@ final class Sagas {
 
     private void work(WalkStep step) throws InterruptedException {
         takeEffect(step);
-        int most = step.outer == null ? 3 : step.outer.outer == null && random.nextInt(4) == 0 ? 2 : 0;
-        for (int left = random.nextInt(most + 1); left > 0; left--) {
+        int maxNested = step.outer == null ? 3 : step.outer.outer == null && random.nextInt(4) == 0 ? 2 : 0;
+        for (int remaining = random.nextInt(maxNested + 1); remaining > 0; remaining--) {
             tryToExecute(newStep(step));
         }
         if (random.nextBoolean()) {
@@ -167,7 +167,7 @@ final class Sagas {
     /** Simulates a call to a remote system. */
     private void takeEffect(WalkStep step) {
         instance.proceed();
-        walk.say(instance, step, "takes effect");
+        walk.log(instance, step, "takes effect");
         step.effects++;
         instance.proceed();
     }
@@ -182,7 +182,7 @@ final class Sagas {
         instance.ensureAlive();
         WalkStep step = invariants.find(argument);
         boolean isRecovery = argument.startsWith(StoredText.MARK);
-        walk.say(instance, "undoes", argument);
+        walk.log(instance, "undoes", argument);
         walk.count(isRecovery ? "recovered steps" : "own rollbacks");
         invariants.undoes(step, instance, context, isRecovery);
         int effects = step.effects;
@@ -191,7 +191,7 @@ final class Sagas {
                 walk.kill(instance);
             }
             instance.proceed();
-            if (step.flaw == Flaw.FAILS && walk.hasFlaws || walk.strikes(8)) {
+            if (step.flaw == Flaw.FAILS && walk.hasFlaws || walk.shouldInjectFault(8)) {
                 walk.count("failed rollbacks");
                 throw new IllegalStateException("no refund");
             }

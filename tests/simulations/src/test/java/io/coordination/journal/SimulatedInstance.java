@@ -22,12 +22,12 @@ final class SimulatedInstance implements TimeSource, Scheduler, OperationSurroun
     /** Makes the production code wait in virtual time. Must be installed while a walk runs. */
     static final Mutant VIRTUAL_WAITS = Mutant.of(
                     JournalContext.class,
-                    "void sleep(Duration pause) throws InterruptedException {",
-                    "$0 if (scheduler instanceof SimulatedInstance it) { it.sleep(pause.toNanos()); it.ensureAlive(); return; }")
+                    "void sleep(Duration delay) throws InterruptedException {",
+                    "$0 if (scheduler instanceof SimulatedInstance it) { it.sleep(delay.toNanos()); it.ensureAlive(); return; }")
             .and(
                     Owner.class,
-                    "boolean awaitLeft(String attempt, Duration timeout) throws InterruptedException {",
-                    "$0 if (context.scheduler() instanceof SimulatedInstance it) return it.await(atWork.get(attempt), timeout);");
+                    "boolean awaitInactive(String attempt, Duration timeout) throws InterruptedException {",
+                    "$0 if (context.scheduler() instanceof SimulatedInstance it) return it.await(activeAttempts.get(attempt), timeout);");
 
     /** Terminates the threads of a dead process, so that they can no longer change anything. */
     static final class KilledException extends RuntimeException {
@@ -66,7 +66,7 @@ final class SimulatedInstance implements TimeSource, Scheduler, OperationSurroun
                 1_000,
                 Duration.ofSeconds(1),
                 Duration.ofSeconds(8));
-        StoredText codec = new StoredText(() -> walk.strikes(30));
+        StoredText codec = new StoredText(() -> walk.shouldInjectFault(30));
         durable = new DurableOperations(new JournalContext(
                 settings,
                 () -> journal,
@@ -118,10 +118,10 @@ final class SimulatedInstance implements TimeSource, Scheduler, OperationSurroun
             return;
         }
         walk.count(origin == Recovery.class ? "recoveries for a duplicate" : "checks of a lock");
-        SimulatedTransaction callers = transaction.get();
+        SimulatedTransaction callerTransaction = transaction.get();
         transaction.remove();
         task.run();
-        transaction.set(callers);
+        transaction.set(callerTransaction);
     }
 
     /** The executor blocks for the duration of a retry delay, so that time is advanced directly in this method. */
@@ -156,11 +156,11 @@ final class SimulatedInstance implements TimeSource, Scheduler, OperationSurroun
     /** Marks a point between two actions of a task, at which time passes and the process may be paused or killed. */
     void proceed() {
         ensureAlive();
-        if (walk.strikes(100)) {
-            walk.harm(this);
+        if (walk.shouldInjectFault(100)) {
+            walk.injectFault(this);
             sleep(0);
         } else if (walk.random.nextInt(4) == 0) {
-            sleep(walk.upTo(JournalWalk.LEASE / 30));
+            sleep(walk.randomUpTo(JournalWalk.LEASE / 30));
         }
         ensureAlive();
     }
@@ -187,7 +187,7 @@ final class SimulatedInstance implements TimeSource, Scheduler, OperationSurroun
 
     @Override
     public Transactions transactions() {
-        return ended -> transaction.get() == null ? null : transaction.get().join(ended);
+        return onCompletion -> transaction.get() == null ? null : transaction.get().join(onCompletion);
     }
 
     @Override

@@ -32,34 +32,34 @@ record SimulatedJournal(JournalWalk walk, SimulatedInstance instance) implements
      */
     <T> T decide(String name, Object subject, Supplier<T> statement) {
         instance.ensureAlive();
-        if (walk.strikes(20)) {
-            walk.harm(instance);
+        if (walk.shouldInjectFault(20)) {
+            walk.injectFault(instance);
             instance.sleep(0);
         }
         return call(name, subject, 4, statement);
     }
 
-    private <T> T call(String name, Object subject, int failsOnceIn, Supplier<T> statement) {
+    private <T> T call(String name, Object subject, int failureOneIn, Supplier<T> statement) {
         instance.proceed();
         if (instance.isDisconnected()) {
             throw new NoAnswerException();
         }
         Supplier<T> traced = () -> {
-            T answer = statement.get();
-            walk.say(instance, name, subject, "->", answer);
-            return answer;
+            T result = statement.get();
+            walk.log(instance, name, subject, "->", result);
+            return result;
         };
-        if (walk.strikes(failsOnceIn)) {
+        if (walk.shouldInjectFault(failureOneIn)) {
             leaveUnanswered(() -> {
                 Object unused = traced.get();
             });
-            walk.say(instance, "gets no answer to", name, subject);
+            walk.log(instance, "gets no answer to", name, subject);
             instance.proceed();
             throw new NoAnswerException();
         }
-        T answer = traced.get();
+        T result = traced.get();
         instance.proceed();
-        return answer;
+        return result;
     }
 
     private void leaveUnanswered(Runnable statement) {
@@ -71,7 +71,7 @@ record SimulatedJournal(JournalWalk walk, SimulatedInstance instance) implements
             }
             default -> {
                 walk.count("late calls");
-                walk.later(statement);
+                walk.runLate(statement);
             }
         }
     }
@@ -92,7 +92,7 @@ record SimulatedJournal(JournalWalk walk, SimulatedInstance instance) implements
     public void renew(String owner, Duration lease) {
         instance.owner = owner;
         Supplier<Boolean> renewal = () -> walk.tables.renew(owner, lease);
-        boolean unused = walk.strikes(20) ? call("renew", "", renewal) : poll(renewal);
+        boolean unused = walk.shouldInjectFault(20) ? call("renew", "", renewal) : poll(renewal);
     }
 
     @Override

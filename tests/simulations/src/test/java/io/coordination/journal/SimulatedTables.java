@@ -102,13 +102,13 @@ final class SimulatedTables {
 
     void commit(Object transaction, String writer) {
         uncommitted.values().stream()
-                .filter(each -> each.transaction().equals(transaction))
-                .forEach(each -> commit(each.end(), writer));
+                .filter(pending -> pending.transaction().equals(transaction))
+                .forEach(pending -> commit(pending.end(), writer));
         rollBack(transaction);
     }
 
     void rollBack(Object transaction) {
-        uncommitted.values().removeIf(each -> each.transaction().equals(transaction));
+        uncommitted.values().removeIf(pending -> pending.transaction().equals(transaction));
     }
 
     boolean isEnding(String stepId) {
@@ -176,9 +176,9 @@ final class SimulatedTables {
     Map<String, String> due(Progress.State state, String owner) {
         Map<String, String> owners = new LinkedHashMap<>();
         rows.forEach((id, row) -> {
-            String its = row.progress.owner();
-            if (row.progress.state() == state && row.dueAt <= time.now() && (its.equals(owner) || !isAlive(its))) {
-                owners.put(id, its);
+            String rowOwner = row.progress.owner();
+            if (row.progress.state() == state && row.dueAt <= time.now() && (rowOwner.equals(owner) || !isAlive(rowOwner))) {
+                owners.put(id, rowOwner);
             }
         });
         return owners;
@@ -213,8 +213,8 @@ final class SimulatedTables {
     }
 
     /** Deletes the matching rows and returns whether any are left. */
-    private boolean deleteAll(Predicate<Row> which) {
-        ids(which).toList().forEach(this::delete);
+    private boolean deleteAll(Predicate<Row> filter) {
+        ids(filter).toList().forEach(this::delete);
         return false;
     }
 
@@ -235,7 +235,7 @@ final class SimulatedTables {
         return !ends.isEmpty();
     }
 
-    private Stream<String> ids(Predicate<Row> which) {
-        return rows.values().stream().filter(which).map(row -> row.intent.id());
+    private Stream<String> ids(Predicate<Row> filter) {
+        return rows.values().stream().filter(filter).map(row -> row.intent.id());
     }
 }

@@ -17,7 +17,7 @@ final class SimulatedTransaction implements Journal.Transaction {
     private final List<Runnable> checks = new ArrayList<>();
     private final Deque<Consumer<Boolean>> listeners = new ArrayDeque<>();
     private @Nullable End withCommit;
-    private Consumer<Commit> sent = answer -> {};
+    private Consumer<Commit> commitListener = outcome -> {};
     private boolean isOver;
     private boolean isCommitted;
     private boolean isOpenInDatabase = true;
@@ -31,15 +31,15 @@ final class SimulatedTransaction implements Journal.Transaction {
     /** @param committed runs when the database commits, which may be after this method has thrown */
     <T> T run(Callable<T> work, Runnable committed) throws Exception {
         instance.transaction.set(this);
-        Commit answer = null;
+        Commit outcome = null;
         try {
             T result = work.call();
             checks.forEach(Runnable::run);
             isOver = true;
             instance.durable.ensureNotAborted();
-            answer = Commit.UNANSWERED;
+            outcome = Commit.UNANSWERED;
             isCommitted = instance.journal.decide("commit", String.valueOf(withCommit), () -> commit(committed));
-            answer = isCommitted ? Commit.CONFIRMED : Commit.REFUSED;
+            outcome = isCommitted ? Commit.CONFIRMED : Commit.REFUSED;
             if (!isCommitted) {
                 throw new IllegalStateException("duplicate key");
             }
@@ -47,20 +47,20 @@ final class SimulatedTransaction implements Journal.Transaction {
         } finally {
             isOver = true;
             instance.transaction.remove();
-            if (answer != null) {
-                sent.accept(answer);
+            if (outcome != null) {
+                commitListener.accept(outcome);
             }
-            if (answer == Commit.UNANSWERED) {
+            if (outcome == Commit.UNANSWERED) {
                 walk.count("unknown commits");
                 // Roll back later than a late commit would usually arrive
-                walk.later(() -> walk.later(this::rollBack));
+                walk.runLate(() -> walk.runLate(this::rollBack));
             } else if (instance.isDisconnected()) {
-                walk.later(this::rollBack);
+                walk.runLate(this::rollBack);
             } else {
                 rollBack();
             }
             while (!listeners.isEmpty()) {
-                listeners.pop().accept(answer != null);
+                listeners.pop().accept(outcome != null);
             }
         }
     }
@@ -80,9 +80,9 @@ final class SimulatedTransaction implements Journal.Transaction {
         walk.tables.rollBack(this);
     }
 
-    Runnable join(Consumer<Boolean> ended) {
-        listeners.push(ended);
-        return () -> listeners.remove(ended);
+    Runnable join(Consumer<Boolean> onCompletion) {
+        listeners.push(onCompletion);
+        return () -> listeners.remove(onCompletion);
     }
 
     @Override
@@ -99,7 +99,7 @@ final class SimulatedTransaction implements Journal.Transaction {
     @Override
     public boolean endWithCommit(End end, Consumer<Commit> listener) {
         withCommit = end;
-        sent = listener;
+        commitListener = listener;
         return true;
     }
 
@@ -109,7 +109,7 @@ final class SimulatedTransaction implements Journal.Transaction {
     }
 
     @Override
-    public boolean isOver() {
+    public boolean isCompleting() {
         return isOver;
     }
 

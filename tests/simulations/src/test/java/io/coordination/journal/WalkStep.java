@@ -33,7 +33,7 @@ final class WalkStep {
     String writtenId = "";
 
     /** Whether a late effect is not undone, because the rollback would undo a later call with the same operation id. */
-    boolean isLeftOut;
+    boolean isLateEffectKept;
 
     /** Whether the last run of the body and the call itself have returned. */
     boolean hasReturned;
@@ -78,8 +78,8 @@ final class WalkStep {
     }
 
     /** Whether this step and all enclosing nested steps have returned. */
-    boolean counts() {
-        return outer == null || hasReturned && outer.counts();
+    boolean hasFullyReturned() {
+        return outer == null || hasReturned && outer.hasFullyReturned();
     }
 
     @Override

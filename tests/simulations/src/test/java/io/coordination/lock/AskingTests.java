@@ -9,12 +9,12 @@ import org.junit.jupiter.api.Test;
 /** Scripted tests for waiters: when requests are sent to the store, and how the waiters are notified. */
 class AskingTests extends LockScript {
 
-    private static final LockOptions PATIENT = OPTIONS.withWaitAtMost(Duration.ofMinutes(5));
+    private static final LockOptions LONG_WAIT = OPTIONS.withWaitAtMost(Duration.ofMinutes(5));
 
     @Test
-    void anAttemptThatIsNotAnsweredIsGivenUpWhenItsLeaseHasPassedAndNotBefore() {
-        Waiter waiter = lock.want(PATIENT, HOLDER, now());
-        theOnly(Effect.Ask.class);
+    void unansweredAttemptIsAbandonedAfterOneLease() {
+        Waiter waiter = lock.acquire(LONG_WAIT, HOLDER, now());
+        takeSingle(Effect.Acquire.class);
         assertThat(lock.due()).isEqualTo(now().nanos() + LEASE.toNanos());
         millis += LEASE.toMillis() - 1;
         lock.tick(now());
@@ -23,46 +23,46 @@ class AskingTests extends LockScript {
         millis += 1;
         lock.tick(now());
 
-        assertThat(theOnly(Effect.Waiting.class).waiter()).isSameAs(waiter);
+        assertThat(takeSingle(Effect.Waiting.class).waiter()).isSameAs(waiter);
         assertThat(effects).isEmpty();
         millis += OPTIONS.retryInterval().toMillis();
         lock.tick(now());
-        theOnly(Effect.Ask.class);
+        takeSingle(Effect.Acquire.class);
     }
 
     @Test
-    void whoIsNotServedAtOnceIsToldOnceThatItWaits() {
-        Waiter first = lock.want(PATIENT, HOLDER, now());
-        LeaseRequest request = theOnly(Effect.Ask.class).request();
-        Waiter second = lock.want(PATIENT, HOLDER, now());
-        assertThat(theOnly(Effect.Waiting.class).waiter()).isSameAs(second);
+    void delayedWaiterIsReportedAsWaitingOnce() {
+        Waiter first = lock.acquire(LONG_WAIT, HOLDER, now());
+        LeaseRequest request = takeSingle(Effect.Acquire.class).request();
+        Waiter second = lock.acquire(LONG_WAIT, HOLDER, now());
+        assertThat(takeSingle(Effect.Waiting.class).waiter()).isSameAs(second);
 
         busy(request, Duration.ofSeconds(20));
-        assertThat(theOnly(Effect.Waiting.class).waiter()).isSameAs(first);
-        lock.woken(now());
-        busy(theOnly(Effect.Ask.class).request(), Duration.ofSeconds(20));
+        assertThat(takeSingle(Effect.Waiting.class).waiter()).isSameAs(first);
+        lock.onWakeUp(now());
+        busy(takeSingle(Effect.Acquire.class).request(), Duration.ofSeconds(20));
         assertThat(all(Effect.Waiting.class)).isEmpty();
     }
 
     @Test
-    void aRefusalSaysWhatTheStoreSaid() {
+    void refusalContainsStoreResponse() {
         Throwable cause = new IllegalStateException("down");
-        lock.want(ONCE, HOLDER, now());
-        lock.answered(theOnly(Effect.Ask.class).request(), new AcquireAnswer.Unknown(cause), now());
-        assertThat(theOnly(Effect.Refuse.class).refusal())
+        lock.acquire(ONCE, HOLDER, now());
+        lock.answered(takeSingle(Effect.Acquire.class).request(), new AcquireAnswer.Unknown(cause), now());
+        assertThat(takeSingle(Effect.Refuse.class).refusal())
                 .isEqualTo(new Refusal(LockNotAcquiredException.Reason.STORE_UNAVAILABLE, null, cause, null, null));
 
-        lock.want(ONCE, HOLDER, now());
+        lock.acquire(ONCE, HOLDER, now());
         lock.answered(
-                theOnly(Effect.Ask.class).request(), new AcquireAnswer.Busy(Duration.ofSeconds(5), "them"), now());
-        assertThat(theOnly(Effect.Refuse.class).refusal())
+                takeSingle(Effect.Acquire.class).request(), new AcquireAnswer.Busy(Duration.ofSeconds(5), "them"), now());
+        assertThat(takeSingle(Effect.Refuse.class).refusal())
                 .isEqualTo(new Refusal(LockNotAcquiredException.Reason.BUSY, "them", null, null, null));
     }
 
     @Test
-    void theHolderElsewhereIsKnownWhileOneWaits() {
-        lock.want(PATIENT, HOLDER, now());
-        LeaseRequest request = theOnly(Effect.Ask.class).request();
+    void remoteHolderIsKnownWhileWaiting() {
+        lock.acquire(LONG_WAIT, HOLDER, now());
+        LeaseRequest request = takeSingle(Effect.Acquire.class).request();
         assertThat(lock.heldElsewhere()).isNull();
         lock.answered(request, new AcquireAnswer.Busy(Duration.ofSeconds(5), "them"), now());
         assertThat(lock.heldElsewhere()).extracting(AcquireAnswer.Busy::holder).isEqualTo("them");
@@ -72,78 +72,78 @@ class AskingTests extends LockScript {
     }
 
     @Test
-    void whoTriesOnceIsRefusedWhenTheGrantComesAfterItsLease() {
-        lock.want(ONCE, HOLDER, now());
-        LeaseRequest request = theOnly(Effect.Ask.class).request();
+    void singleAttemptIsRefusedIfGrantArrivesTooLate() {
+        lock.acquire(ONCE, HOLDER, now());
+        LeaseRequest request = takeSingle(Effect.Acquire.class).request();
         millis += LEASE.toMillis() - 20;
 
         lock.answered(request, granted(request, false), now());
 
-        assertThat(theOnly(Effect.Refuse.class).refusal().reason())
+        assertThat(takeSingle(Effect.Refuse.class).refusal().reason())
                 .isEqualTo(LockNotAcquiredException.Reason.STORE_UNAVAILABLE);
-        assertThat(all(Effect.Give.class)).isEmpty();
+        assertThat(all(Effect.DeliverGrant.class)).isEmpty();
         assertThat(lock.waiters.queue).isEmpty();
     }
 
     @Test
-    void aGrantOfAnotherLengthThanTheFirstWaiterWantsIsGivenBack() {
-        Waiter first = lock.want(PATIENT, HOLDER, now());
-        LeaseRequest request = theOnly(Effect.Ask.class).request();
-        lock.want(PATIENT.withLease(Duration.ofSeconds(5)), HOLDER, now());
+    void grantWithWrongLeaseLengthIsReleased() {
+        Waiter first = lock.acquire(LONG_WAIT, HOLDER, now());
+        LeaseRequest request = takeSingle(Effect.Acquire.class).request();
+        lock.acquire(LONG_WAIT.withLease(Duration.ofSeconds(5)), HOLDER, now());
         lock.giveUp(first, now());
 
         lock.answered(request, granted(request, false), now());
 
-        assertThat(all(Effect.Give.class)).isEmpty();
-        assertThat(theOnly(Effect.Release.class).ticket()).isEqualTo(request.ticket());
-        LeaseRequest next = theOnly(Effect.Ask.class).request();
+        assertThat(all(Effect.DeliverGrant.class)).isEmpty();
+        assertThat(takeSingle(Effect.Release.class).ticket()).isEqualTo(request.ticket());
+        LeaseRequest next = takeSingle(Effect.Acquire.class).request();
         assertThat(next.lease()).isEqualTo(Duration.ofSeconds(5));
         assertThat(next.ticket()).isNotEqualTo(request.ticket());
     }
 
     @Test
-    void onlyThoseWhoseTimeIsOverAreRefused() {
-        lock.want(PATIENT, HOLDER, now());
-        Waiter impatient = lock.want(OPTIONS.withWaitAtMost(Duration.ofSeconds(1)), HOLDER, now());
+    void onlyTimedOutWaitersAreRefused() {
+        lock.acquire(LONG_WAIT, HOLDER, now());
+        Waiter shortWaiter = lock.acquire(OPTIONS.withWaitAtMost(Duration.ofSeconds(1)), HOLDER, now());
         millis += 1_000;
 
         lock.tick(now());
 
-        assertThat(theOnly(Effect.Refuse.class).waiter()).isSameAs(impatient);
+        assertThat(takeSingle(Effect.Refuse.class).waiter()).isSameAs(shortWaiter);
         assertThat(lock.waiters.queue).hasSize(1);
     }
 
     @Test
-    void aWaiterAsksAtOnceWhenTheReleaseOfOnesOwnLeaseIsConfirmedAndOnlyThen() {
+    void waiterRetriesOnlyWhenLocalReleaseIsConfirmed() {
         Grant grant = hold(OPTIONS, false);
-        lock.want(PATIENT.withLease(Duration.ofSeconds(5)), HOLDER, now());
+        lock.acquire(LONG_WAIT.withLease(Duration.ofSeconds(5)), HOLDER, now());
         lock.released(grant, now());
-        Ticket released = theOnly(Effect.Release.class).ticket();
-        busy(theOnly(Effect.Ask.class).request(), Duration.ofSeconds(20));
+        Ticket released = takeSingle(Effect.Release.class).ticket();
+        busy(takeSingle(Effect.Acquire.class).request(), Duration.ofSeconds(20));
 
         lock.releaseAnswered(released, new ReleaseAnswer.Unknown(new IllegalStateException("down")), now());
         lock.releaseAnswered(new Ticket(1, new ProcessId("other", 1)), new ReleaseAnswer.Released(), now());
-        assertThat(all(Effect.Ask.class)).isEmpty();
+        assertThat(all(Effect.Acquire.class)).isEmpty();
         lock.releaseAnswered(released, new ReleaseAnswer.Released(), now());
-        busy(theOnly(Effect.Ask.class).request(), Duration.ofSeconds(20));
+        busy(takeSingle(Effect.Acquire.class).request(), Duration.ofSeconds(20));
         millis += OPTIONS.retryInterval().toMillis();
         lock.releaseAnswered(released, new ReleaseAnswer.Released(), now());
-        assertThat(all(Effect.Ask.class)).as("after a duplicate response").isEmpty();
+        assertThat(all(Effect.Acquire.class)).as("after a duplicate response").isEmpty();
     }
 
     @Test
-    void theReleaseOfOnesOwnLeaseDoesNotUseUpTheWakeUpThatTellsOfTheGrant() {
+    void localReleaseDoesNotConsumeLaterWakeUp() {
         Grant grant = hold(OPTIONS, false);
-        lock.want(PATIENT.withLease(Duration.ofSeconds(5)), HOLDER, now());
+        lock.acquire(LONG_WAIT.withLease(Duration.ofSeconds(5)), HOLDER, now());
         lock.released(grant, now());
-        Ticket released = theOnly(Effect.Release.class).ticket();
-        LeaseRequest request = theOnly(Effect.Ask.class).request();
+        Ticket released = takeSingle(Effect.Release.class).ticket();
+        LeaseRequest request = takeSingle(Effect.Acquire.class).request();
         lock.releaseAnswered(released, new ReleaseAnswer.Released(), now());
         busy(request, Duration.ofSeconds(20));
-        busy(theOnly(Effect.Ask.class).request(), Duration.ofSeconds(20));
+        busy(takeSingle(Effect.Acquire.class).request(), Duration.ofSeconds(20));
 
-        lock.woken(now());
+        lock.onWakeUp(now());
 
-        theOnly(Effect.Ask.class);
+        takeSingle(Effect.Acquire.class);
     }
 }

@@ -48,7 +48,7 @@ final class BatchWalk {
     private final List<Instance> instances = List.of(new Instance("a"), new Instance("b"));
 
     /** The pending actions of the store and the network. */
-    private final List<Runnable> underWay = new ArrayList<>();
+    private final List<Runnable> pendingActions = new ArrayList<>();
 
     private long tick = 1_000;
     private boolean isHealed;
@@ -63,17 +63,17 @@ final class BatchWalk {
         for (int step = 0; step < 500; step++) {
             Instance instance = instances.get(random.nextInt(2));
             Resource seat = SEATS.get(random.nextInt(SEATS.size()));
-            int dice = random.nextInt(100);
-            if (dice < 12) {
-                instance.want(seat);
-            } else if (dice < 20) {
+            int roll = random.nextInt(100);
+            if (roll < 12) {
+                instance.requestLock(seat);
+            } else if (roll < 20) {
                 instance.close(seat);
-            } else if (dice < 40) {
+            } else if (roll < 40) {
                 instance.send();
-            } else if (dice < 80) {
+            } else if (roll < 80) {
                 deliver();
             } else {
-                pass(1 + random.nextInt(4));
+                advance(1 + random.nextInt(4));
             }
         }
         heal();
@@ -83,23 +83,23 @@ final class BatchWalk {
         isHealed = true;
         for (int round = 0; round < 400 && !instances.stream().allMatch(Instance::isIdle); round++) {
             instances.forEach(Instance::send);
-            while (!underWay.isEmpty()) {
+            while (!pendingActions.isEmpty()) {
                 deliver();
                 instances.forEach(Instance::send);
             }
             instances.forEach(instance -> SEATS.forEach(instance::close));
-            pass(1);
+            advance(1);
         }
         require(instances.stream().allMatch(Instance::isIdle), "calls are still pending after healing");
     }
 
     private void deliver() {
-        if (!underWay.isEmpty()) {
-            underWay.remove(random.nextInt(underWay.size())).run();
+        if (!pendingActions.isEmpty()) {
+            pendingActions.remove(random.nextInt(pendingActions.size())).run();
         }
     }
 
-    private void pass(int ticks) {
+    private void advance(int ticks) {
         for (int i = 0; i < ticks; i++) {
             tick++;
             instances.forEach(Instance::tick);
@@ -114,8 +114,8 @@ final class BatchWalk {
         return new Moment(tick * TICK, 1_700_000_000_000_000L + tick * TICK / 1_000);
     }
 
-    private void count(String what) {
-        counts.merge(what, 1, Integer::sum);
+    private void count(String event) {
+        counts.merge(event, 1, Integer::sum);
     }
 
     private static void require(boolean condition, String violation) {
@@ -155,9 +155,9 @@ final class BatchWalk {
                     && locks.values().stream().allMatch(ResourceLock::isIdle);
         }
 
-        void want(Resource seat) {
+        void requestLock(Resource seat) {
             if (locks.get(seat).waiters.queue.size() < 2) {
-                locks.get(seat).want(fails(4) ? OPTIONS.withWaitAtMost(Duration.ZERO) : OPTIONS, holder, now());
+                locks.get(seat).acquire(fails(4) ? OPTIONS.withWaitAtMost(Duration.ZERO) : OPTIONS, holder, now());
                 drain();
             }
         }
@@ -174,7 +174,7 @@ final class BatchWalk {
             List<Reply> replies = new ArrayList<>();
             queue.expire(now().nanos(), failure, replies);
             replies.forEach(reply -> count("timeouts"));
-            tell(replies);
+            sendReplies(replies);
             require(
                     unanswered.values().stream().allMatch(deadline -> deadline > now().nanos()),
                     "a caller waits beyond its deadline");
@@ -190,7 +190,7 @@ final class BatchWalk {
             for (Batch batch = queue.take(now().nanos()); batch != null; batch = queue.take(now().nanos())) {
                 checkSent(batch);
                 Batch sent = batch;
-                underWay.add(() -> execute(sent));
+                pendingActions.add(() -> execute(sent));
             }
             require(
                     unsentRenewals.isEmpty() || batches.stream().anyMatch(batch -> batch.kind() == Kind.RENEW),
@@ -227,12 +227,12 @@ final class BatchWalk {
                 answers.put(call, isLost || failsAlone ? StoreCall.unknown(call.kind, failure) : answer);
                 count(isLost ? "failed with their batch" : failsAlone ? "failed alone" : "succeeded");
             }
-            underWay.add(() -> {
+            pendingActions.add(() -> {
                 batches.remove(batch);
                 queue.returned(batch);
                 answers.forEach((call, answer) -> {
                     if (fails(8)) {
-                        underWay.add(() -> answered(call, answer));
+                        pendingActions.add(() -> answered(call, answer));
                     } else {
                         answered(call, answer);
                     }
@@ -261,7 +261,7 @@ final class BatchWalk {
             boolean isLate = call.latestCaller().isAnswered;
             List<Reply> replies = new ArrayList<>();
             queue.answered(call, answer, replies);
-            tell(replies);
+            sendReplies(replies);
             if (answer instanceof RenewAnswer.Renewed renewed) {
                 count(isLate ? "late renewals" : "renewals");
                 Grant grant = locks.get(call.resource).held();
@@ -280,14 +280,14 @@ final class BatchWalk {
             return new Moment(moment.nanos() - 1, moment.micros());
         }
 
-        private void tell(List<Reply> replies) {
+        private void sendReplies(List<Reply> replies) {
             replies.forEach(reply -> reply.caller().reply.accept(reply.answer()));
             drain();
         }
 
         private void drain() {
             for (Effect effect = effects.poll(); effect != null; effect = effects.poll()) {
-                if (effect instanceof Effect.Ask ask) {
+                if (effect instanceof Effect.Acquire ask) {
                     LeaseRequest request = ask.request();
                     submit(StoreCall.acquire(
                             request,
@@ -304,8 +304,8 @@ final class BatchWalk {
                 } else if (effect instanceof Effect.Release release) {
                     submit(StoreCall.release(
                             release.resource(), release.ticket(), once(answer -> released(release, answer))));
-                } else if (effect instanceof Effect.Give give) {
-                    give(give.grant());
+                } else if (effect instanceof Effect.DeliverGrant onGranted) {
+                    onGranted(onGranted.grant());
                 }
             }
         }
@@ -345,11 +345,11 @@ final class BatchWalk {
             require(queue.size() - unsentRenewals.size() <= LIMITS.waiting(), "the queue exceeds its limit");
         }
 
-        private void give(Grant grant) {
+        private void onGranted(Grant grant) {
             Resource seat = grant.waiter.resource;
             for (Instance instance : instances) {
                 Grant other = instance.held.get(seat);
-                require(other == null || other.isOver() || other.tenure.isOver(now()), "two holders");
+                require(other == null || other.hasEnded() || other.tenure.isExpired(now()), "two holders");
             }
             Long last = lastTokens.put(seat, grant.token().value());
             require(last == null || last < grant.token().value(), "a token does not increase");

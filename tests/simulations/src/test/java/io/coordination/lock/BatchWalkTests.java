@@ -23,7 +23,7 @@ class BatchWalkTests {
     private static final int SEEDS = Integer.getInteger("walk.seeds", 200);
 
     @Test
-    void noInterleavingBreaksTheRules() {
+    void noInterleavingViolatesRules() {
         Map<String, Integer> counts = new TreeMap<>();
         for (long seed = 0; seed < SEEDS; seed++) {
             assertThatCode(new BatchWalk(seed, counts)::run).as("seed %d", seed).doesNotThrowAnyException();
@@ -47,8 +47,8 @@ class BatchWalkTests {
     @Tag("mutations")
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutations")
-    void aWeakenedRuleIsCaught(Mutation mutation) {
-        mutation.assertNoticedWithin(SEEDS, seed -> new BatchWalk(seed, new TreeMap<>()).run());
+    void weakenedRuleIsDetected(Mutation mutation) {
+        mutation.assertDetectedWithin(SEEDS, seed -> new BatchWalk(seed, new TreeMap<>()).run());
     }
 
     static Stream<Mutation> mutations() {
@@ -56,7 +56,7 @@ class BatchWalkTests {
                 new Mutation(
                         "calls for one lock overtake each other",
                         "two calls for one lock.*",
-                        Mutant.of(CallQueue.class, "if (before == null)", "if (before == null || before.isSent)")),
+                        Mutant.of(CallQueue.class, "if (previous == null)", "if (previous == null || previous.isSent)")),
                 new Mutation(
                         "a late renewal is dropped",
                         "a successful renewal does not count",
@@ -68,7 +68,7 @@ class BatchWalkTests {
                 new Mutation(
                         "a late failure is reported",
                         "a caller is answered twice",
-                        Mutant.of(CallQueue.class, "countsLate &&", "")),
+                        Mutant.of(CallQueue.class, "deliverAfterTimeout &&", "")),
                 new Mutation(
                         "a repeated renewal is queued again",
                         "a lease had two renewals.*",
@@ -91,7 +91,7 @@ class BatchWalkTests {
                 new Mutation(
                         "a release joins that of another ticket",
                         "a release is confirmed.*",
-                        Mutant.of(CallQueue.class, "&& before.ticket.equals(call.ticket)", "")),
+                        Mutant.of(CallQueue.class, "&& previous.ticket.equals(call.ticket)", "")),
                 new Mutation(
                         "an unknown answer confirms a release",
                         "a release is confirmed.*",

@@ -28,7 +28,7 @@ class ConfirmedReleaseTests {
 
     @ParameterizedTest
     @CsvSource({"NONE, true", "REQUEST_LOST, false", "REPLY_LOST, false", "THROWS, false"})
-    void theResultSaysWhetherTheStoreHasConfirmed(Fault fault, boolean isConfirmed) throws InterruptedException {
+    void resultIndicatesWhetherStoreConfirmedRelease(Fault fault, boolean isConfirmed) throws InterruptedException {
         store.onRelease(fault);
 
         assertThat(locks.acquire(SEAT).closeAndWait()).isEqualTo(isConfirmed);
@@ -36,9 +36,9 @@ class ConfirmedReleaseTests {
     }
 
     @Test
-    void aSilentStoreHidesNoResultAndNoInterrupt() throws InterruptedException {
+    void unresponsiveStorePreservesResultAndInterrupt() throws InterruptedException {
         store.onRelease(Fault.SILENT);
-        CompletableFuture<String> later = locks.callAsync(
+        CompletableFuture<String> asyncResult = locks.callAsync(
                 Resource.named("other"), LockOptions.defaults(), lease -> CompletableFuture.completedFuture("sent"));
 
         String result = locks.call(SEAT, LockOptions.defaults(), lease -> {
@@ -48,11 +48,11 @@ class ConfirmedReleaseTests {
 
         assertThat(Thread.interrupted()).isTrue();
         assertThat(result).isEqualTo("sold");
-        assertThat(later.join()).isEqualTo("sent");
+        assertThat(asyncResult.join()).isEqualTo("sent");
     }
 
     @Test
-    void aClosedLeaseCanBeAwaitedLater() throws InterruptedException {
+    void closedLeaseCanBeAwaitedLater() throws InterruptedException {
         Lease lease = locks.acquire(SEAT);
         store.onRelease(Fault.REQUEST_LOST);
         lease.close();
@@ -65,7 +65,7 @@ class ConfirmedReleaseTests {
     }
 
     @Test
-    void thereIsNoWaitWhileTheLockStaysInThisInstance() throws InterruptedException {
+    void closeDoesNotWaitWhileLockStaysInInstance() throws InterruptedException {
         store.onRelease(Fault.SILENT);
         Lease first = locks.acquire(SEAT);
         CompletableFuture<Lease> waiter =

@@ -41,15 +41,15 @@ class DeadlockTests {
 
     @ParameterizedTest
     @ValueSource(ints = {2, 3, 200})
-    void aCycleOfAnyLengthHasOneVictim(int length) throws Exception {
+    void cycleOfAnyLengthHasOneVictim(int length) throws Exception {
         for (int round = 0; round < 400 / length; round++) {
-            CyclicBarrier all = new CyclicBarrier(length);
+            CyclicBarrier barrier = new CyclicBarrier(length);
             List<Caller> callers = IntStream.range(0, length)
                     .mapToObj(i -> new Caller(
                             "t" + i,
                             () -> locks.call(account(i), OPTIONS, first -> {
-                                all.await();
-                                return take(account((i + 1) % length));
+                                barrier.await();
+                                return acquireAndRelease(account((i + 1) % length));
                             })))
                     .toList();
 
@@ -61,10 +61,10 @@ class DeadlockTests {
     }
 
     @Test
-    void theExceptionShowsTheCycleAndTheRemedy() throws Exception {
+    void exceptionShowsCycleAndRemedy() throws Exception {
         Object outcome = locks.call(B, OPTIONS, held -> {
-            Caller other = blocked("other", () -> locks.call(A, OPTIONS, first -> take(B)));
-            take(A);
+            Caller other = blocked("other", () -> locks.call(A, OPTIONS, first -> acquireAndRelease(B)));
+            acquireAndRelease(A);
             return other.outcome();
         });
 
@@ -79,28 +79,28 @@ class DeadlockTests {
     }
 
     @Test
-    void theCallerThatWouldTimeOutFirstIsTheVictim() throws Exception {
-        LockOptions brief = OPTIONS.withWaitAtMost(Duration.ofMillis(100));
-        Caller patient;
+    void callerWithEarliestTimeoutIsVictim() throws Exception {
+        LockOptions shortWait = OPTIONS.withWaitAtMost(Duration.ofMillis(100));
+        Caller longWaiter;
         try (Lease lease = locks.acquire(B);
                 LeaseFrame frame = lease.enter()) {
-            patient = blocked("patient", () -> locks.call(A, OPTIONS, first -> take(B)));
+            longWaiter = blocked("patient", () -> locks.call(A, OPTIONS, first -> acquireAndRelease(B)));
 
-            assertThat(locks.tryAcquire(A, brief)).isEmpty();
+            assertThat(locks.tryAcquire(A, shortWait)).isEmpty();
         }
 
-        assertThat(patient.outcome()).isEqualTo("done");
+        assertThat(longWaiter.outcome()).isEqualTo("done");
     }
 
     @Test
-    void aCallerThatOnlyQueuesBehindACycleIsNotRefused() throws Exception {
-        LockOptions brief = OPTIONS.withWaitAtMost(Duration.ofSeconds(1));
+    void callerQueuedBehindCycleIsNotRefused() throws Exception {
+        LockOptions shortWait = OPTIONS.withWaitAtMost(Duration.ofSeconds(1));
         List<Caller> callers = new ArrayList<>();
         locks.run(B, held -> {
-            callers.add(blocked("victim", () -> locks.call(A, OPTIONS, first -> take(B))));
+            callers.add(blocked("victim", () -> locks.call(A, OPTIONS, first -> acquireAndRelease(B))));
             callers.add(blocked(
-                    "behind", () -> locks.call(account(2), OPTIONS, first -> locks.call(A, brief, second -> "done"))));
-            take(A);
+                    "behind", () -> locks.call(account(2), OPTIONS, first -> locks.call(A, shortWait, second -> "done"))));
+            acquireAndRelease(A);
         });
 
         assertThat(callers.get(0).outcome()).isInstanceOf(LockDeadlockException.class);
@@ -108,12 +108,12 @@ class DeadlockTests {
     }
 
     @Test
-    void callersThatKeepOneOrderAreNeverRefused() {
+    void callersWithConsistentOrderAreNeverRefused() {
         List<Caller> callers = IntStream.range(0, 8)
                 .mapToObj(i -> new Caller("t" + i, () -> {
                     for (int n = 0; n < 500; n++) {
                         int low = (i + n) % 3;
-                        locks.run(account(low), first -> take(account(low + 1)));
+                        locks.run(account(low), first -> acquireAndRelease(account(low + 1)));
                     }
                     return "done";
                 }))
@@ -123,16 +123,16 @@ class DeadlockTests {
     }
 
     @Test
-    void aFrameOnAnotherThreadMakesThatThreadTheHolder() throws Exception {
+    void frameOnAnotherThreadMakesThatThreadHolder() throws Exception {
         Lease passed = locks.acquireAsync(A, OPTIONS).join();
         Object outcome = locks.call(B, OPTIONS, held -> {
             Caller other = blocked("other", () -> {
                 try (passed;
                         LeaseFrame frame = passed.enter()) {
-                    return take(B);
+                    return acquireAndRelease(B);
                 }
             });
-            take(A);
+            acquireAndRelease(A);
             return other.outcome();
         });
 
@@ -140,11 +140,11 @@ class DeadlockTests {
     }
 
     @Test
-    void aCycleThroughHandlesWithoutFramesIsBrokenWhenItsWaitsAreLong() throws Exception {
-        CompletableFuture<Void> both = new CompletableFuture<>();
-        Caller first = blocked("first", () -> takeBare(A, both, B));
-        Caller second = blocked("second", () -> takeBare(B, both, A));
-        both.complete(null);
+    void cycleWithoutFramesIsBrokenAfterLongWait() throws Exception {
+        CompletableFuture<Void> bothAcquired = new CompletableFuture<>();
+        Caller first = blocked("first", () -> acquireBothWithoutFrame(A, bothAcquired, B));
+        Caller second = blocked("second", () -> acquireBothWithoutFrame(B, bothAcquired, A));
+        bothAcquired.complete(null);
         awaitWaiter(A, second);
         awaitWaiter(B, first);
 
@@ -159,11 +159,11 @@ class DeadlockTests {
     }
 
     @Test
-    void aThreadMayWaitForItsOwnHandleThatAnotherThreadCloses() throws Exception {
+    void threadMayWaitForOwnHandleClosedByAnotherThread() throws Exception {
         CompletableFuture<Lease> passed = new CompletableFuture<>();
         Caller caller = blocked("caller", () -> {
             passed.complete(locks.acquire(A));
-            return take(A);
+            return acquireAndRelease(A);
         });
 
         time.advance(LONG_WAIT.multipliedBy(2));
@@ -174,8 +174,8 @@ class DeadlockTests {
 
     /** An annotated method that returns a stage leaves its lease in this state. */
     @Test
-    void aLeaseThatOutlivesItsFrameDoesNotBelongToTheThread() throws Exception {
-        Lease obstacle = locks.acquireAsync(account(2), OPTIONS).join();
+    void leaseOutlivingItsFrameIsNotHeldByThread() throws Exception {
+        Lease blocker = locks.acquireAsync(account(2), OPTIONS).join();
         assertNoDeadlock(lease -> {
             try (LeaseFrame frame = lease.enter()) {
                 // Waiting for the blocking lease publishes the frame
@@ -184,21 +184,21 @@ class DeadlockTests {
                     while (waiting.getState() != Thread.State.WAITING) {
                         Thread.yield();
                     }
-                    return obstacle.closeAndWait();
+                    return blocker.closeAndWait();
                 });
-                take(account(2));
+                acquireAndRelease(account(2));
             }
-            return take(B);
+            return acquireAndRelease(B);
         });
     }
 
     @Test
-    void aFrameWhoseHandleWasClosedDoesNotHoldTheLease() throws Exception {
+    void frameWithClosedHandleDoesNotHoldLease() throws Exception {
         assertNoDeadlock(lease -> {
             Lease inner = lease.reenter();
             try (LeaseFrame frame = inner.enter()) {
                 inner.close();
-                return take(B);
+                return acquireAndRelease(B);
             }
         });
     }
@@ -206,14 +206,14 @@ class DeadlockTests {
     /** One thread acquires a handle on A, which the test closes, and then waits for B. The holder of B waits for A. */
     private void assertNoDeadlock(LockedBody<String, Exception> thenTakesB) {
         CompletableFuture<Lease> passed = new CompletableFuture<>();
-        CompletableFuture<Void> go = new CompletableFuture<>();
+        CompletableFuture<Void> proceed = new CompletableFuture<>();
         Caller first = blocked("first", () -> {
             passed.complete(locks.acquire(A));
-            go.join();
+            proceed.join();
             return thenTakesB.run(passed.join());
         });
-        Caller second = blocked("second", () -> locks.call(B, OPTIONS, held -> take(A)));
-        go.complete(null);
+        Caller second = blocked("second", () -> locks.call(B, OPTIONS, held -> acquireAndRelease(A)));
+        proceed.complete(null);
         awaitWaiter(B, first);
 
         time.advance(LONG_WAIT);
@@ -223,10 +223,10 @@ class DeadlockTests {
     }
 
     @Test
-    void aThreadThatHoldsNothingIsNotWatched() throws Exception {
+    void threadWithoutLeasesIsNotTracked() throws Exception {
         Caller caller;
         try (Lease held = locks.acquire(A)) {
-            caller = blocked("caller", () -> take(B) + take(A));
+            caller = blocked("caller", () -> acquireAndRelease(B) + acquireAndRelease(A));
             time.advance(LONG_WAIT);
 
             assertThat(LockManagerBuilder.longWaitsOf(locks).orElseThrow().all())
@@ -235,14 +235,14 @@ class DeadlockTests {
         assertThat(caller.outcome()).isEqualTo("donedone");
     }
 
-    private String take(Resource resource) throws InterruptedException {
+    private String acquireAndRelease(Resource resource) throws InterruptedException {
         return locks.call(resource, OPTIONS, lease -> "done");
     }
 
-    private String takeBare(Resource first, CompletableFuture<Void> go, Resource second) throws InterruptedException {
+    private String acquireBothWithoutFrame(Resource first, CompletableFuture<Void> proceed, Resource second) throws InterruptedException {
         try (Lease lease = locks.acquire(first)) {
-            go.join();
-            return take(second);
+            proceed.join();
+            return acquireAndRelease(second);
         }
     }
 
@@ -288,8 +288,8 @@ class DeadlockTests {
         Object outcome() {
             try {
                 return task.get();
-            } catch (ExecutionException failed) {
-                return failed.getCause();
+            } catch (ExecutionException failure) {
+                return failure.getCause();
             } catch (InterruptedException interrupted) {
                 throw new IllegalStateException(interrupted);
             }

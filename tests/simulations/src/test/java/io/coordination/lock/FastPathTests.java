@@ -21,50 +21,50 @@ class FastPathTests {
     private final ResourceLock lock =
             new ResourceLock(SEAT, new Tickets(SELF, new HybridClock()), store.fastPath(time), effects);
 
-    private Waiter want() {
-        return lock.want(LockOptions.defaults(), new Holder(SELF, "main"), time.now());
+    private Waiter requestLock() {
+        return lock.acquire(LockOptions.defaults(), new Holder(SELF, "main"), time.now());
     }
 
     @Test
-    void aFreeLockNeedsNoRequest() {
-        want();
+    void freeLockNeedsNoStoreRequest() {
+        requestLock();
         lock.released(lock.held(), time.now());
 
-        assertThat(effects).hasExactlyElementsOfTypes(Effect.Give.class, Effect.Ended.class);
+        assertThat(effects).hasExactlyElementsOfTypes(Effect.DeliverGrant.class, Effect.Ended.class);
         assertThat(lock.isIdle()).isTrue();
     }
 
     @Test
-    void aWaiterOfAnotherManagerIsWokenAndNotOvertaken() {
+    void waiterOfAnotherManagerIsWokenAndNotOvertaken() {
         ProcessId other = new ProcessId("b", 1);
-        Waiter first = want();
+        Waiter first = requestLock();
         store.acquire(
                 new LeaseRequest(
                         SEAT, new Ticket(1, other), Duration.ofSeconds(1), new Holder(other, "main"), time.now()),
                 answer -> {});
         lock.released(lock.held(), time.now());
         store.release(SEAT, first.ticket, answer -> lock.releaseAnswered(first.ticket, answer, time.now()));
-        want();
+        requestLock();
 
         assertThat(effects)
                 .hasExactlyElementsOfTypes(
-                        Effect.Give.class,
+                        Effect.DeliverGrant.class,
                         Effect.Ended.class,
                         Effect.Release.class,
                         Effect.Confirm.class,
-                        Effect.Ask.class);
+                        Effect.Acquire.class);
     }
 
     @Test
-    void grantsNothingAfterAShutDown() {
+    void grantsNothingAfterShutdown() {
         lock.shutDown(time.now());
-        Waiter late = want();
+        Waiter late = requestLock();
 
         assertThat(effects).containsExactly(new Effect.Refuse(late, Refusal.SHUT_DOWN, time.now()));
     }
 
     @Test
-    void isNotForAManagerWithOtherClocks() {
+    void isUnavailableForManagerWithDifferentClocks() {
         assertThat(store.fastPath(new VirtualTime())).isNull();
     }
 }

@@ -63,7 +63,7 @@ public class HandlesSubject {
     }
 
     @Validate
-    public void theGrantEndsOnceAndWithItsLastHandle() {
+    public void grantEndsOnceWithItsLastHandle() {
         boolean open = handles.stream().anyMatch(handle -> handle.state() == LeaseState.HELD);
         if (open != !locks.locks().isEmpty() || open != (ends.get() == 0)) {
             throw new IllegalStateException("open: " + open + ", locks: " + locks.locks() + ", ends: " + ends);

@@ -22,22 +22,22 @@ class HeldLeaseTests extends LockScript {
 
     @ParameterizedTest
     @MethodSource("steps")
-    void whateverStepComesFirstAfterTheDeadlineTheLeaseIsLost(Step step) {
+    void anyStepAfterDeadlineLosesTheLease(Step step) {
         Grant grant = hold(OPTIONS.withRenew(false), false);
         millis += LEASE.toMillis();
 
-        step.take(lock, grant, now());
+        step.apply(lock, grant, now());
 
         assertThat(grant.state()).isEqualTo(LeaseState.LOST);
-        Grant ended = theOnly(Effect.Ended.class).grant();
+        Grant ended = takeSingle(Effect.Ended.class).grant();
         assertThat(ended).isSameAs(grant);
         assertThat(ended.loss()).satisfies(loss -> assertThat(loss.reason()).isEqualTo(LeaseLoss.Reason.EXPIRED));
     }
 
     static Stream<Named<Step>> steps() {
         return Stream.of(
-                Named.of("want", (lock, grant, now) -> lock.want(OPTIONS, HOLDER, now)),
-                Named.of("giveUp", (lock, grant, now) -> lock.giveUp(stranger(grant, now), now)),
+                Named.of("want", (lock, grant, now) -> lock.acquire(OPTIONS, HOLDER, now)),
+                Named.of("giveUp", (lock, grant, now) -> lock.giveUp(unknownWaiter(grant, now), now)),
                 Named.of(
                         "answered",
                         (lock, grant, now) -> lock.answered(
@@ -49,17 +49,17 @@ class HeldLeaseTests extends LockScript {
                 Named.of("releaseAnswered", (lock, grant, now) -> lock.releaseAnswered(UNKNOWN_TICKET, RELEASED, now)),
                 Named.of("storeHold", (lock, grant, now) -> lock.storeHold(grant, LEASE, now)),
                 Named.of("released", (lock, grant, now) -> lock.released(grant, now)),
-                Named.of("woken", (lock, grant, now) -> lock.woken(now)),
+                Named.of("woken", (lock, grant, now) -> lock.onWakeUp(now)),
                 Named.of("revoke", (lock, grant, now) -> lock.revoke(now)),
-                Named.of("loseIfOver", (lock, grant, now) -> lock.loseIfOver(now)),
+                Named.of("loseIfOver", (lock, grant, now) -> lock.expireIfDue(now)),
                 Named.of("tick", (lock, grant, now) -> lock.tick(now)),
                 Named.of("shutDown", (lock, grant, now) -> lock.shutDown(now)));
     }
 
     @Test
-    void othersAreKeptOutUntilTheMinimumHoldHasPassedAndTheLeaseIsRenewedUntilThen() {
+    void minimumHoldIsRenewedAndExcludesWaiters() {
         Grant grant = hold(OPTIONS.withMinimumHold(LEASE.multipliedBy(3)), false);
-        Waiter next = lock.want(OPTIONS.withWaitAtMost(Duration.ofMinutes(5)), HOLDER, now());
+        Waiter next = lock.acquire(OPTIONS.withWaitAtMost(Duration.ofMinutes(5)), HOLDER, now());
 
         lock.released(grant, now());
 
@@ -69,43 +69,43 @@ class HeldLeaseTests extends LockScript {
             effects.clear();
             millis += LEASE.toMillis() * 10 / 29;
             lock.tick(now());
-            Effect.Renew renewal = theOnly(Effect.Renew.class);
+            Effect.Renew renewal = takeSingle(Effect.Renew.class);
             lock.renewalAnswered(renewal.request(), new RenewAnswer.Renewed(now(), false), now());
         }
-        assertThat(all(Effect.Give.class)).isEmpty();
+        assertThat(all(Effect.DeliverGrant.class)).isEmpty();
 
         millis += 8_000;
         lock.tick(now());
-        assertThat(theOnly(Effect.Give.class).grant().waiter).isSameAs(next);
+        assertThat(takeSingle(Effect.DeliverGrant.class).grant().waiter).isSameAs(next);
     }
 
     @Test
-    void whatIsRevokedIsLostAndTheNextWaiterAsksTheStore() {
+    void revokedLeaseIsLostAndNextWaiterQueriesStore() {
         Grant grant = hold(OPTIONS, false);
-        Waiter next = lock.want(OPTIONS, HOLDER, now());
+        Waiter next = lock.acquire(OPTIONS, HOLDER, now());
 
         LeaseLoss loss = lock.revoke(now());
 
         assertThat(loss).isEqualTo(grant.loss());
         assertThat(grant.state()).isEqualTo(LeaseState.LOST);
-        theOnly(Effect.Release.class);
-        assertThat(theOnly(Effect.Ask.class).request().ticket()).isEqualTo(next.ticket);
+        takeSingle(Effect.Release.class);
+        assertThat(takeSingle(Effect.Acquire.class).request().ticket()).isEqualTo(next.ticket);
         assertThat(lock.revoke(now())).isNull();
     }
 
     @Test
-    void aMinimumHoldIsRevokedAsWell() {
+    void minimumHoldCanBeRevoked() {
         Grant grant = hold(OPTIONS.withMinimumHold(LEASE.multipliedBy(3)), false);
         lock.released(grant, now());
 
         assertThat(lock.revoke(now())).extracting(LeaseLoss::token).isEqualTo(grant.token());
 
         assertThat(grant.state()).isEqualTo(LeaseState.RELEASED);
-        theOnly(Effect.Release.class);
+        takeSingle(Effect.Release.class);
     }
 
     @Test
-    void whatNobodyHasUsedIsNotKept() {
+    void unusedGrantHasNoMinimumHold() {
         Grant grant = hold(OPTIONS.withMinimumHold(LEASE), false);
 
         lock.giveUp(grant.waiter, now());
@@ -115,7 +115,7 @@ class HeldLeaseTests extends LockScript {
 
     @ParameterizedTest
     @CsvSource({"10, 0", "1, 10"})
-    void aLongHoldIsWarnedOfOnceAndEndsAtItsMaximumButNotBeforeItsMinimum(int maximum, int minimum) {
+    void longHoldIsReportedOnceAndEndsAtItsLimit(int maximum, int minimum) {
         LockOptions options = OPTIONS.withMinimumHold(Duration.ofSeconds(minimum))
                 .withMaximumHold(Duration.ofSeconds(maximum))
                 .withRenew(false);
@@ -127,7 +127,7 @@ class HeldLeaseTests extends LockScript {
         assertThat(effects).isEmpty();
         millis += 1;
         lock.tick(now());
-        assertThat(theOnly(Effect.HeldLong.class).grant()).isSameAs(grant);
+        assertThat(takeSingle(Effect.HeldLong.class).grant()).isSameAs(grant);
         assertThat(lock.due()).isEqualTo(start + Duration.ofSeconds(10).toNanos());
         millis += 4_999;
         lock.tick(now());
@@ -141,32 +141,32 @@ class HeldLeaseTests extends LockScript {
     }
 
     @Test
-    void aRenewalThatFailsIsReportedWithItsCauseAndTheNextOnlyIfItFailsAsWell() {
+    void eachFailedRenewalIsReportedWithItsCause() {
         Grant grant = hold(OPTIONS, false);
         millis = Duration.ofNanos(lock.due()).toMillis() + 1;
         lock.tick(now());
-        LeaseRequest renewal = theOnly(Effect.Renew.class).request();
+        LeaseRequest renewal = takeSingle(Effect.Renew.class).request();
         assertThat(effects).as("the first renewal is not reported").isEmpty();
 
         Throwable cause = new IllegalStateException("down");
         lock.renewalAnswered(renewal, new RenewAnswer.Unknown(cause), now());
-        assertThat(theOnly(Effect.AtRisk.class).cause()).isSameAs(cause);
+        assertThat(takeSingle(Effect.AtRisk.class).cause()).isSameAs(cause);
         assertThat(grant.state()).isEqualTo(LeaseState.AT_RISK);
 
         millis += LEASE.toMillis() / 12;
         lock.tick(now());
-        renewal = theOnly(Effect.Renew.class).request();
+        renewal = takeSingle(Effect.Renew.class).request();
         assertThat(effects).as("no further failure has occurred").isEmpty();
         millis += LEASE.toMillis() / 12;
         lock.tick(now());
-        assertThat(theOnly(Effect.AtRisk.class).cause()).as("a missing response has no cause").isNull();
+        assertThat(takeSingle(Effect.AtRisk.class).cause()).as("a missing response has no cause").isNull();
 
         lock.renewalAnswered(renewal, new RenewAnswer.Renewed(renewal.sentAt(), false), now());
         assertThat(grant.state()).isEqualTo(LeaseState.HELD);
     }
 
     @Test
-    void aLeaseThatTheStoreNoLongerKnowsIsLostAtOnce() {
+    void leaseUnknownToStoreIsLostImmediately() {
         Grant grant = hold(OPTIONS, false);
         lock.renewalAnswered(request(grant, now()), new RenewAnswer.NotHeld(), now());
         assertThat(grant.loss()).satisfies(loss -> assertThat(loss.reason()).isEqualTo(LeaseLoss.Reason.TAKEN));
@@ -174,7 +174,7 @@ class HeldLeaseTests extends LockScript {
     }
 
     @Test
-    void aLeaseThatTheStoreTakesAwayIsLostBeforeItsRenewalAndItsSuccessorIsNot() {
+    void takenAwayAffectsOnlyItsOwnGrant() {
         Grant first = hold(OPTIONS.withRenew(false), false);
         LeaseRequest former = request(first, now());
         lock.answered(former, new AcquireAnswer.TakenAway(), now());
@@ -188,7 +188,7 @@ class HeldLeaseTests extends LockScript {
     }
 
     @Test
-    void leasesOfABurstAreRenewedAtAboutAThirdButNotInABurst() {
+    void renewalsAreJitteredAroundOneThirdOfLease() {
         Set<Long> delays = new HashSet<>();
         for (int i = 0; i < 100; i++) {
             Tenure tenure = tenure(1_700_000_000_000_000L + i, false);
@@ -204,15 +204,15 @@ class HeldLeaseTests extends LockScript {
     }
 
     @Test
-    void onceOthersHaveWaitedForTwentyMillisecondsItIsTheirTurn() {
+    void handoverStopsAfterOthersHaveWaited20Millis() {
         Tenure tenure = tenure(1, true);
-        Waiter next = lock.want(OPTIONS, HOLDER, now());
+        Waiter next = lock.acquire(OPTIONS, HOLDER, now());
         assertThat(tenure.mayHandOverTo(next, later(Duration.ofMillis(19)))).isTrue();
         assertThat(tenure.mayHandOverTo(next, later(Duration.ofMillis(20)))).isFalse();
     }
 
     @Test
-    void aGrantWhoseLastHandleWasClosedOpensNoOther() {
+    void closedGrantOpensNoNewHandle() {
         Grant grant = hold(OPTIONS, false);
         assertThat(grant.openHandle()).isTrue();
         assertThat(grant.closeHandle()).isFalse();
@@ -224,24 +224,24 @@ class HeldLeaseTests extends LockScript {
     private Tenure tenure(long micros, boolean othersMayWait) {
         Ticket ticket = new Ticket(micros, HOLDER.process());
         Tenure tenure = new Tenure(ticket, LEASE, 1, now());
-        tenure.noteOthers(othersMayWait, now());
+        tenure.recordContention(othersMayWait, now());
         return tenure;
     }
 
-    private Moment later(Duration by) {
-        return new Moment(now().nanos() + by.toNanos(), now().micros() + by.toNanos() / 1_000);
+    private Moment later(Duration delay) {
+        return new Moment(now().nanos() + delay.toNanos(), now().micros() + delay.toNanos() / 1_000);
     }
 
     private static LeaseRequest request(Grant grant, Moment now) {
         return new LeaseRequest(grant.waiter.resource, grant.tenure.ticket, LEASE, HOLDER, now);
     }
 
-    private static Waiter stranger(Grant grant, Moment now) {
+    private static Waiter unknownWaiter(Grant grant, Moment now) {
         return new Waiter(grant.waiter.resource, OPTIONS, HOLDER, UNKNOWN_TICKET, now);
     }
 
     /** One event that can happen to a lock. */
     interface Step {
-        void take(ResourceLock lock, Grant grant, Moment now);
+        void apply(ResourceLock lock, Grant grant, Moment now);
     }
 }

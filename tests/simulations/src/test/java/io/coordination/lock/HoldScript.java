@@ -19,8 +19,8 @@ class HoldScript {
     final VirtualTime time = new VirtualTime();
     final LocalLeaseStore store = new LocalLeaseStore(time);
     final FaultyStore connection = new FaultyStore(store);
-    final DistributedLockManager here = builder("here", connection).build();
-    final DistributedLockManager there = builder("there", store).build();
+    final DistributedLockManager local = builder("here", connection).build();
+    final DistributedLockManager remote = builder("there", store).build();
 
     final LockManagerBuilder builder(String nodeId, LeaseStore leases) {
         return new LockManagerBuilder()
@@ -32,8 +32,8 @@ class HoldScript {
                 .executor(Runnable::run);
     }
 
-    final Lease take(LockOptions options) {
-        return here.acquireAsync(JOB, options).join();
+    final Lease acquire(LockOptions options) {
+        return local.acquireAsync(JOB, options).join();
     }
 
     final void setConnection(Fault fault) {
@@ -49,7 +49,7 @@ class HoldScript {
     }
 
     final boolean isFree() {
-        return isFree(there, JOB, ONCE);
+        return isFree(remote, JOB, ONCE);
     }
 
     static boolean isFree(DistributedLockManager locks, Resource resource, LockOptions options) {

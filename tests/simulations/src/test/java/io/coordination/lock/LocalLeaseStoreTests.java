@@ -25,7 +25,7 @@ class LocalLeaseStoreTests {
     private final LocalLeaseStore store = new LocalLeaseStore(time, 4);
 
     @Test
-    void whoIsRefusedIsToldWhoHoldsItAndForHowLong() {
+    void busyResponseNamesHolderAndRemainingTime() {
         acquire(HOLDER);
         time.advance(Duration.ofMillis(500));
         assertThat(acquire(EARLIER)).isEqualTo(new AcquireAnswer.Busy(Duration.ofMillis(1_500), "a/1 (test)"));
@@ -36,7 +36,7 @@ class LocalLeaseStoreTests {
     }
 
     @Test
-    void whoAsksAgainAtTheTimeThatItWasToldIsServed() {
+    void retryAtSuggestedTimeSucceeds() {
         acquire(HOLDER);
         acquire(EARLIER);
         acquire(LATER);
@@ -49,7 +49,7 @@ class LocalLeaseStoreTests {
     }
 
     @Test
-    void theReservationBeginsWithTheRelease() {
+    void reservationStartsAtRelease() {
         acquire(HOLDER);
         acquire(EARLIER);
         time.advance(Duration.ofSeconds(1));
@@ -64,7 +64,7 @@ class LocalLeaseStoreTests {
     }
 
     @Test
-    void aReleaseAfterTheLeaseHasRunOutDoesNotProlongTheReservation() {
+    void releaseAfterExpiryDoesNotExtendReservation() {
         acquire(HOLDER);
         acquire(EARLIER);
         time.advance(LEASE.plusMillis(100));
@@ -73,7 +73,7 @@ class LocalLeaseStoreTests {
     }
 
     @Test
-    void whoWasServedIsNoLongerWaitedFor() {
+    void servedWaiterHasNoReservation() {
         acquire(HOLDER);
         acquire(EARLIER);
         release(HOLDER);
@@ -83,7 +83,7 @@ class LocalLeaseStoreTests {
     }
 
     @Test
-    void aLeaseThatRanOutIsNotRenewedAlthoughNobodyHasTakenIt() {
+    void expiredLeaseIsNotRenewedEvenIfStillFree() {
         acquire(HOLDER);
         time.advance(LEASE);
         assertThat(renew(SEAT)).isEqualTo(new RenewAnswer.NotHeld());
@@ -91,7 +91,7 @@ class LocalLeaseStoreTests {
     }
 
     @Test
-    void onlyWaitersOfOtherProcessesAreOthers() {
+    void onlyWaitersOfOtherProcessesCountAsOthers() {
         assertThat(othersMayWait(acquire(HOLDER))).isFalse();
         acquire(new Ticket(7, HOLDER.owner()));
         assertThat(othersMayWait(acquire(HOLDER))).isFalse();
@@ -100,7 +100,7 @@ class LocalLeaseStoreTests {
     }
 
     @Test
-    void nobodyIsWokenForAResourceThatNobodyWaitsFor() {
+    void releaseWithoutWaitersSendsNoWakeUp() {
         List<Resource> woken = new ArrayList<>();
         try (WakeUps.Subscription subscription = store.subscribe(woken::add)) {
             assertThat(subscription).isNotNull();
@@ -116,7 +116,7 @@ class LocalLeaseStoreTests {
     }
 
     @Test
-    void ofMoreResourcesThanItKeepsOnlyThoseHeldOrWaitedForAreRemembered() {
+    void onlyHeldOrAwaitedResourcesSurviveEviction() {
         Resource held = Resource.named("held");
         Resource awaited = Resource.named("awaited");
         acquire(held, HOLDER);
@@ -138,7 +138,7 @@ class LocalLeaseStoreTests {
     }
 
     @Test
-    void whoHasNotComeAMomentAfterItShouldHaveAskedAgainIsForgotten() {
+    void waiterThatStopsRetryingIsEvicted() {
         acquire(HOLDER);
         acquire(EARLIER);
         release(HOLDER);

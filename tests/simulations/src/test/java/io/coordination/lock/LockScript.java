@@ -27,10 +27,10 @@ class LockScript {
     long millis = 1_000;
 
     final Grant hold(LockOptions options, boolean othersMayWait) {
-        lock.want(options, HOLDER, now());
-        LeaseRequest request = theOnly(Effect.Ask.class).request();
+        lock.acquire(options, HOLDER, now());
+        LeaseRequest request = takeSingle(Effect.Acquire.class).request();
         lock.answered(request, granted(request, othersMayWait), now());
-        return theOnly(Effect.Give.class).grant();
+        return takeSingle(Effect.DeliverGrant.class).grant();
     }
 
     final AcquireAnswer granted(LeaseRequest request, boolean othersMayWait) {
@@ -52,7 +52,7 @@ class LockScript {
     /**
      * Asserts that there is exactly one effect of this kind, and removes it so that the next one is again the only one.
      */
-    final <E extends Effect> E theOnly(Class<E> kind) {
+    final <E extends Effect> E takeSingle(Class<E> kind) {
         List<E> found = all(kind);
         assertThat(found).as("%s among %s", kind.getSimpleName(), effects).hasSize(1);
         effects.remove(found.get(0));

@@ -27,9 +27,9 @@ class LockWalkTests {
 
     @Test
     void noInterleavingBreaksTheRules() {
-        Long one = Long.getLong("walk.seed");
+        Long singleSeed = Long.getLong("walk.seed");
         Map<String, Integer> counts = new TreeMap<>();
-        for (long seed = one == null ? 0 : one; seed < (one == null ? SEEDS : one + 1); seed++) {
+        for (long seed = singleSeed == null ? 0 : singleSeed; seed < (singleSeed == null ? SEEDS : singleSeed + 1); seed++) {
             try {
                 new Walk(seed, counts, false).run();
             } catch (RuntimeException violation) {
@@ -38,12 +38,12 @@ class LockWalkTests {
                                 + trace(seed),
                         violation);
             }
-            if (one != null) {
+            if (singleSeed != null) {
                 System.out.println(trace(seed));
             }
         }
-        System.out.println("walks: " + (one == null ? SEEDS : 1) + ", " + counts);
-        if (one == null) {
+        System.out.println("walks: " + (singleSeed == null ? SEEDS : 1) + ", " + counts);
+        if (singleSeed == null) {
             assertThat(counts.get("grants")).isGreaterThan(SEEDS * 3);
             assertThat(counts.get("hand-overs")).isGreaterThan(SEEDS / 10);
             assertThat(counts.get("losses")).isGreaterThan(SEEDS / 4);
@@ -56,7 +56,7 @@ class LockWalkTests {
     }
 
     @Test
-    void theSameSeedGivesTheSameTraceTwice() {
+    void sameSeedProducesSameTrace() {
         for (long seed = 0; seed < 20; seed++) {
             assertThat(trace(seed)).isNotEmpty().isEqualTo(trace(seed));
         }
@@ -75,8 +75,8 @@ class LockWalkTests {
     @Tag("mutations")
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutations")
-    void aWeakenedRuleIsCaught(Mutation mutation) {
-        mutation.assertNoticedWithin(SEEDS, seed -> new Walk(seed, new TreeMap<>(), false).run());
+    void weakenedRuleIsDetected(Mutation mutation) {
+        mutation.assertDetectedWithin(SEEDS, seed -> new Walk(seed, new TreeMap<>(), false).run());
     }
 
     static Stream<Mutation> mutations() {
@@ -88,13 +88,13 @@ class LockWalkTests {
                 new Mutation(
                         "a renewal that arrives after the deadline revives the lease",
                         ".*was revived.*",
-                        Mutant.of(ResourceLock.class, "grant.tenure.isOver(now)", "false")),
+                        Mutant.of(ResourceLock.class, "grant.tenure.isExpired(now)", "false")),
                 new Mutation(
                         "the holder relies on more than its lease",
                         OVERLAP,
                         Mutant.of(
                                 Tenure.class,
-                                "now.nanosSince(countsFrom) >= authority()",
+                                "now.nanosSince(countsFrom) >= usableNanos()",
                                 "now.nanos() > deadline() + lease.toNanos() / 2")),
                 new Mutation(
                         "a hand-over keeps the token",
@@ -107,7 +107,7 @@ class LockWalkTests {
                 new Mutation(
                         "a wait may outlast its bound",
                         ".*beyond the end.*",
-                        Mutant.of(ResourceLock.class, "refuseThoseOutOfTime(now);", "")),
+                        Mutant.of(ResourceLock.class, "refuseTimedOutWaiters(now);", "")),
                 new Mutation(
                         "a waiter that gives up keeps its grant",
                         ".*keeps a grant.*",
@@ -119,7 +119,7 @@ class LockWalkTests {
                 new Mutation(
                         "the fast path takes a held lease",
                         OVERLAP,
-                        Mutant.of(LocalRecord.class, "forgotten || !isFree()", "forgotten")),
+                        Mutant.of(LocalRecord.class, "isEvicted || !isFree()", "isEvicted")),
                 new Mutation(
                         "a release matches any holder",
                         OVERLAP,

@@ -11,28 +11,28 @@ import org.junit.jupiter.api.Test;
 class ManagerConcurrencyTests {
 
     @Test
-    void someOrderExplainsWhichAttemptsSucceed() {
+    void tryAcquireIsLinearizable() {
         ConcurrencyCheck.stress(TryAcquireSubject.class, TryAcquireSpecification.class, 10);
     }
 
     @Test
-    void waitersOfTwoManagersExcludeEachOtherAndAllAreServed() {
+    void waitersOfTwoManagersAreServedExclusively() {
         ConcurrencyCheck.stress(WaitingSubject.class, WaitingSpecification.class, 10);
     }
 
     @Test
-    void aGrantEndsOnceAndWithItsLastHandle() {
+    void grantEndsOnceWithItsLastHandle() {
         ConcurrencyCheck.stress(HandlesSubject.class, HandlesSpecification.class, 10);
     }
 
     @Test
-    void aShutdownLetsInNobodyAndIsOverWhenNothingIsHeld() {
+    void shutdownRejectsNewCallersAndAwaitsHolders() {
         ConcurrencyCheck.stress(ShutDownSubject.class, ShutDownSpecification.class, 10);
     }
 
     /** Uses a store that may grant a lease twice, to show that these checks detect the fault. */
     @Test
-    void twoHoldersAreFoundOut() {
+    void twoHoldersAreDetected() {
         assertThatThrownBy(() -> ConcurrencyCheck.stress(FaultyWaitingSubject.class, WaitingSpecification.class, 200))
                 .isInstanceOf(LincheckAssertionError.class)
                 .hasMessageContaining("Invalid execution results");

@@ -37,7 +37,7 @@ final class ManualWorld implements TimeSource, Scheduler {
     }
 
     @Override
-    public Scheduled at(long when, Runnable task) {
+    public Scheduled at(long dueAt, Runnable task) {
         return () -> {};
     }
 

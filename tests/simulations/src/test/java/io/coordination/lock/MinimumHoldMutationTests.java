@@ -17,8 +17,8 @@ class MinimumHoldMutationTests {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutations")
-    void aWeakenedRuleIsNoticed(Mutation mutation, Consumer<MinimumHoldTests> witness) {
-        mutation.assertNoticedWithin(1, seed -> witness.accept(new MinimumHoldTests()));
+    void weakenedRuleIsDetected(Mutation mutation, Consumer<MinimumHoldTests> witness) {
+        mutation.assertDetectedWithin(1, seed -> witness.accept(new MinimumHoldTests()));
     }
 
     static Stream<Arguments> mutations() {
@@ -26,17 +26,17 @@ class MinimumHoldMutationTests {
                 mutation(
                         "the hold is not written",
                         Mutant.of(LeaseHandle.class, "!minimumHold.isZero()", "false"),
-                        MinimumHoldTests::aHoldOutlivesAHolderThatCrashesAtWork,
+                        MinimumHoldTests::holdOutlivesHolderThatCrashesDuringWork,
                         "kept after a crash"),
                 mutation(
                         "a call with several locks writes no hold",
                         Mutant.of(LeaseHandle.class, "each instanceof LeaseHandle handle", "$0 && handle.isClosed()"),
-                        MinimumHoldTests::anAsynchronousCallWritesItsHoldsBeforeItsBodyRuns,
+                        MinimumHoldTests::asyncCallWritesHoldsBeforeBodyRuns,
                         "kept after a crash"),
                 mutation(
                         "the hold is written before the call has all locks",
                         Mutant.of(StripedLockManager.class, "lease -> {}", "lease -> lease.storeHold()"),
-                        MinimumHoldTests::aCallThatStillWaitsForItsSecondLockHasWrittenNoHold,
+                        MinimumHoldTests::noHoldIsWrittenWhileWaitingForSecondLock,
                         "no work was done"),
                 mutation(
                         "a refused grant keeps its hold",
@@ -44,72 +44,72 @@ class MinimumHoldMutationTests {
                                 GuardedLeases.class,
                                 "lease.closeUnused(); result.completeExceptionally",
                                 "lease.close(); result.completeExceptionally"),
-                        MinimumHoldTests::aGrantThatTheGuardRefusesHasNoHold,
+                        MinimumHoldTests::grantRejectedByGuardHasNoHold,
                         "no work was done"),
                 mutation(
                         "a failed write is not retried",
                         Mutant.of(StoredHold.class, "/ 12", "* 12"),
-                        MinimumHoldTests::aFailedWriteIsReportedAndRepeated,
+                        MinimumHoldTests::failedWriteIsReportedAndRetried,
                         "repeated"),
                 mutation(
                         "closing does not wait for the hold",
                         Mutant.of(MinimumHolds.class, "hold.requestedUntil() == 0", "true"),
-                        MinimumHoldTests::aFailedWriteIsReportedAndRepeated,
+                        MinimumHoldTests::failedWriteIsReportedAndRetried,
                         "unconfirmed"),
                 mutation(
                         "an expired lease is released",
                         Mutant.of(MinimumHolds.class, "!hold.fitsInStore(now)", "true"),
-                        MinimumHoldTests::anExpiredLeaseIsNotReleased,
+                        MinimumHoldTests::expiredLeaseIsNotReleased,
                         "kept after the loss"),
                 mutation(
                         "a hold renews the lease of its holder",
                         Mutant.of(Renewals.class, "held.waiter.options.renew() && request", "request"),
-                        MinimumHoldTests::aHoldDoesNotRenewALeaseThatMustNotBeRenewed,
+                        MinimumHoldTests::holdDoesNotRenewNonRenewableLease,
                         "not renewed"),
                 mutation(
                         "a longer hold is not written",
                         Mutant.of(StoredHold.class, "end != until", "until == 0"),
-                        MinimumHoldTests::holdForLengthensTheStoredHold,
+                        MinimumHoldTests::holdForExtendsStoredHold,
                         "lengthened"),
                 mutation(
                         "a lengthened lease is handed over",
                         Mutant.of(Grant.class, "storedHold.requestedUntil() == 0", "true"),
-                        MinimumHoldTests::holdForShortensTheHoldAndTheNextHolderDoesNotInheritIt,
+                        MinimumHoldTests::shortenedHoldIsNotInheritedByNextHolder,
                         "not inherited"),
                 mutation(
                         "a revoked hold is kept",
                         Mutant.of(ResourceLock.class, "reason != LeaseLoss.Reason.EXPIRED", "false"),
-                        MinimumHoldTests::aRevokedHoldIsReleasedAlsoAfterALongOutage,
+                        MinimumHoldTests::revokedHoldIsReleasedAfterLongOutage,
                         "released"),
                 mutation(
                         "a release is retried for only one lease length",
-                        Mutant.of(Releases.class, "Math.max(now.nanos(), holdEnds)", "now.nanos()"),
-                        MinimumHoldTests::aRevokedHoldIsReleasedAlsoAfterALongOutage,
+                        Mutant.of(Releases.class, "Math.max(now.nanos(), minimumHoldEnd)", "now.nanos()"),
+                        MinimumHoldTests::revokedHoldIsReleasedAfterLongOutage,
                         "released"),
                 mutation(
                         "later releases displace the release of a hold",
                         Mutant.of(Releases.class, "Collections.min", "Collections.max"),
-                        MinimumHoldTests::aRevokedHoldIsReleasedAlsoAfterALongOutage,
+                        MinimumHoldTests::revokedHoldIsReleasedAfterLongOutage,
                         "released"),
                 mutation(
                         "a shutdown drops an unconfirmed hold",
                         Mutant.of(MinimumHolds.class, "!hold.needsRenewals()", "true"),
-                        MinimumHoldTests::aShutdownWaitsOnlyForAnUnconfirmedHold,
+                        MinimumHoldTests::shutdownWaitsOnlyForUnconfirmedHold,
                         "waits for the hold"),
                 mutation(
                         "the wall clock ends a hold",
                         Mutant.of(MinimumHolds.class, "!hold.fitsInStore(now)", "$0 || hold.hasPassedByAnyClock(now)"),
-                        MinimumHoldTests::aWallClockThatJumpsAheadDoesNotEndTheHold,
+                        MinimumHoldTests::wallClockJumpDoesNotEndHold,
                         "the store decides"),
                 mutation(
                         "a suspended machine extends its hold",
                         Mutant.of(StoredHold.class, "now.nanosSince(since)", "now.nanos() - since.nanos()"),
-                        MinimumHoldTests::aWallClockThatJumpsAheadDoesNotEndTheHold,
+                        MinimumHoldTests::wallClockJumpDoesNotEndHold,
                         "the store is asked"),
                 mutation(
                         "the store is assumed never to shorten a lease",
                         Mutant.of(StoredHold.class, "confirmedUntil = 0;", ""),
-                        MinimumHoldTests::aStoreWhoseRenewalsShortenALeaseKeepsTheHoldAfterTheWork,
+                        MinimumHoldTests::holdIsRewrittenIfRenewalsShortenLease,
                         "written again"));
     }
 

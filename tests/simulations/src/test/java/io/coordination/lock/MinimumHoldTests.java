@@ -16,9 +16,9 @@ import org.junit.jupiter.api.Timeout;
 class MinimumHoldTests extends HoldScript {
 
     @Test
-    void aHoldOutlivesAHolderThatCrashesAtWork() {
-        take(HOLDING);
-        CompletableFuture<Lease> waiter = there.acquireAsync(JOB, WAITING);
+    void holdOutlivesHolderThatCrashesDuringWork() {
+        acquire(HOLDING);
+        CompletableFuture<Lease> waiter = remote.acquireAsync(JOB, WAITING);
         setConnection(Fault.SILENT);
 
         time.advance(HOLD.minusMillis(1));
@@ -28,15 +28,15 @@ class MinimumHoldTests extends HoldScript {
     }
 
     @Test
-    void aLongHoldCostsOneCall() {
-        assertThat(take(HOLDING).closeAndWait()).isTrue();
-        CompletableFuture<Lease> next = here.acquireAsync(JOB, WAITING);
+    void longHoldCostsOneCall() {
+        assertThat(acquire(HOLDING).closeAndWait()).isTrue();
+        CompletableFuture<Lease> next = local.acquireAsync(JOB, WAITING);
 
         time.advance(HOLD.minusMinutes(10));
 
         assertThat(connection.renewals()).isOne();
         assertThat(next).isNotDone();
-        assertThat(here.status(JOB).map(LockStatus::held)).hasValueSatisfying(held -> {
+        assertThat(local.status(JOB).map(LockStatus::held)).hasValueSatisfying(held -> {
             assertThat(held.state()).isEqualTo(LeaseState.RELEASED);
             assertThat(held.remaining()).isEqualTo(Duration.ofMinutes(10));
         });
@@ -45,8 +45,8 @@ class MinimumHoldTests extends HoldScript {
     }
 
     @Test
-    void aHoldWithinTheLeaseCostsNoCall() {
-        assertThat(take(ONCE.withMinimumHold(Duration.ofSeconds(25))).closeAndWait())
+    void holdWithinLeaseCostsNoCall() {
+        assertThat(acquire(ONCE.withMinimumHold(Duration.ofSeconds(25))).closeAndWait())
                 .isTrue();
 
         time.advance(Duration.ofSeconds(24));
@@ -59,15 +59,15 @@ class MinimumHoldTests extends HoldScript {
 
     @Test
     void reentryCostsNoCall() throws InterruptedException {
-        here.run(JOB, HOLDING, outer -> here.run(JOB, HOLDING, inner -> {}));
+        local.run(JOB, HOLDING, outer -> local.run(JOB, HOLDING, inner -> {}));
 
         assertThat(connection.renewals()).isOne();
     }
 
     @Test
-    void aFailedWriteIsReportedAndRepeated() {
+    void failedWriteIsReportedAndRetried() {
         connection.onRenew(Fault.REQUEST_LOST);
-        Lease lease = take(HOLDING);
+        Lease lease = acquire(HOLDING);
         assertThat(lease.state()).isEqualTo(LeaseState.HELD);
         assertThat(lease.closeAndWait()).as("unconfirmed").isFalse();
 
@@ -80,16 +80,16 @@ class MinimumHoldTests extends HoldScript {
     }
 
     @Test
-    void aSilentStoreConfirmsNoHold() {
+    void unresponsiveStoreConfirmsNoHold() {
         connection.onRenew(Fault.SILENT);
 
-        assertThat(take(HOLDING).closeAndWait()).as("unconfirmed").isFalse();
+        assertThat(acquire(HOLDING).closeAndWait()).as("unconfirmed").isFalse();
     }
 
     @Test
-    void aGrantThatTheGuardRefusesHasNoHold() {
+    void grantRejectedByGuardHasNoHold() {
         DistributedLockManager guarded =
-                builder("guarded", connection).guard(new Refusing()).build();
+                builder("guarded", connection).guard(new RejectingGuard()).build();
 
         assertThat(guarded.acquireAsync(JOB, HOLDING)).isCompletedExceptionally();
         assertThat(isFree()).as("no work was done").isTrue();
@@ -98,8 +98,8 @@ class MinimumHoldTests extends HoldScript {
     }
 
     @Test
-    void anExpiredLeaseIsNotReleased() {
-        Lease lease = take(HOLDING);
+    void expiredLeaseIsNotReleased() {
+        Lease lease = acquire(HOLDING);
         connection.onRenew(Fault.REQUEST_LOST);
 
         time.advance(LEASE);
@@ -108,16 +108,16 @@ class MinimumHoldTests extends HoldScript {
 
         assertThat(lease.state()).isEqualTo(LeaseState.LOST);
         assertThat(isFree()).as("kept after the loss").isFalse();
-        assertThat(here.status(JOB).map(LockStatus::held).map(LockStatus.Held::state))
+        assertThat(local.status(JOB).map(LockStatus::held).map(LockStatus.Held::state))
                 .contains(LeaseState.RELEASED);
         time.advance(HOLD.minus(LEASE));
         assertThat(isFree()).isTrue();
-        assertThat(here.whenIdle()).isDone();
+        assertThat(local.whenIdle()).isDone();
     }
 
     @Test
-    void aHoldDoesNotRenewALeaseThatMustNotBeRenewed() {
-        Lease lease = take(ONCE.withRenew(false));
+    void holdDoesNotRenewNonRenewableLease() {
+        Lease lease = acquire(ONCE.withRenew(false));
         time.advance(Duration.ofSeconds(10));
         lease.holdFor(LEASE, HOLD);
 
@@ -128,8 +128,8 @@ class MinimumHoldTests extends HoldScript {
     }
 
     @Test
-    void holdForLengthensTheStoredHold() {
-        Lease lease = take(HOLDING);
+    void holdForExtendsStoredHold() {
+        Lease lease = acquire(HOLDING);
         lease.holdFor(HOLD.multipliedBy(2), HOLD);
         crash();
 
@@ -139,9 +139,9 @@ class MinimumHoldTests extends HoldScript {
     }
 
     @Test
-    void holdForShortensTheHoldAndTheNextHolderDoesNotInheritIt() {
-        Lease lease = take(HOLDING);
-        CompletableFuture<Lease> next = here.acquireAsync(JOB, WAITING);
+    void shortenedHoldIsNotInheritedByNextHolder() {
+        Lease lease = acquire(HOLDING);
+        CompletableFuture<Lease> next = local.acquireAsync(JOB, WAITING);
         lease.holdFor(Duration.ZERO, HOLD);
 
         lease.close();
@@ -152,9 +152,9 @@ class MinimumHoldTests extends HoldScript {
     }
 
     @Test
-    void aHandOverWritesTheHoldOfTheNextHolder() {
-        Lease first = take(ONCE);
-        CompletableFuture<Lease> next = here.acquireAsync(JOB, WAITING.withMinimumHold(HOLD));
+    void handoverWritesHoldOfNextHolder() {
+        Lease first = acquire(ONCE);
+        CompletableFuture<Lease> next = local.acquireAsync(JOB, WAITING.withMinimumHold(HOLD));
 
         first.close();
         assertThat(next).isCompleted();
@@ -165,14 +165,14 @@ class MinimumHoldTests extends HoldScript {
     }
 
     @Test
-    void aRevokedHoldIsReleasedAlsoAfterALongOutage() {
-        take(HOLDING).close();
-        CompletableFuture<Lease> waiter = there.acquireAsync(JOB, WAITING);
+    void revokedHoldIsReleasedAfterLongOutage() {
+        acquire(HOLDING).close();
+        CompletableFuture<Lease> waiter = remote.acquireAsync(JOB, WAITING);
         setConnection(Fault.REQUEST_LOST);
-        assertThat(here.revoke(JOB)).isPresent();
+        assertThat(local.revoke(JOB)).isPresent();
         // Each failed attempt adds another release to retry
         for (int i = 0; i < 20; i++) {
-            assertThat(isFree(here, JOB, ONCE)).isFalse();
+            assertThat(isFree(local, JOB, ONCE)).isFalse();
         }
         time.advance(LEASE.multipliedBy(10));
 
@@ -183,10 +183,10 @@ class MinimumHoldTests extends HoldScript {
     }
 
     @Test
-    void aCallThatStillWaitsForItsSecondLockHasWrittenNoHold() {
-        there.acquireAsync(REPORT, ONCE).join();
+    void noHoldIsWrittenWhileWaitingForSecondLock() {
+        remote.acquireAsync(REPORT, ONCE).join();
         CompletableFuture<Lease> both =
-                here.acquireAllAsync(LockSet.of(List.of(JOB, REPORT), WAITING.withMinimumHold(HOLD)));
+                local.acquireAllAsync(LockSet.of(List.of(JOB, REPORT), WAITING.withMinimumHold(HOLD)));
         assertThat(both).isNotDone();
         assertThat(isFree()).isFalse();
 
@@ -196,8 +196,8 @@ class MinimumHoldTests extends HoldScript {
     }
 
     @Test
-    void anAsynchronousCallWritesItsHoldsBeforeItsBodyRuns() {
-        CompletableFuture<Boolean> unused = here.callAllAsync(LockSet.of(List.of(JOB, REPORT), HOLDING), lease -> {
+    void asyncCallWritesHoldsBeforeBodyRuns() {
+        CompletableFuture<Boolean> unused = local.callAllAsync(LockSet.of(List.of(JOB, REPORT), HOLDING), lease -> {
             setConnection(Fault.SILENT);
             return new CompletableFuture<>();
         });
@@ -205,27 +205,27 @@ class MinimumHoldTests extends HoldScript {
         crash();
 
         assertThat(isFree()).as("kept after a crash").isFalse();
-        assertThat(isFree(there, REPORT, ONCE)).isFalse();
+        assertThat(isFree(remote, REPORT, ONCE)).isFalse();
     }
 
     @Test
-    void aPermitWhoseHoldWasEndedInTheStoreCanBeTakenAgain() {
+    void permitReleasedInStoreCanBeAcquiredAgain() {
         LockOptions two = HOLDING.withPermits(2);
-        for (Lease lease : List.of(take(two), take(two))) {
+        for (Lease lease : List.of(acquire(two), acquire(two))) {
             lease.close();
             store.release(lease.resource(), ((LeaseHandle) lease).grant().tenure.ticket, answer -> {});
         }
 
-        assertThat(here.acquireAsync(JOB, two)).isCompleted();
+        assertThat(local.acquireAsync(JOB, two)).isCompleted();
     }
 
     @Test
-    void aShutdownWaitsOnlyForAnUnconfirmedHold() {
-        take(HOLDING).close();
+    void shutdownWaitsOnlyForUnconfirmedHold() {
+        acquire(HOLDING).close();
         connection.onRenew(Fault.REQUEST_LOST);
-        here.acquireAsync(REPORT, HOLDING).join().close();
+        local.acquireAsync(REPORT, HOLDING).join().close();
 
-        CompletableFuture<?> idle = here.shutDown();
+        CompletableFuture<?> idle = local.shutDown();
         assertThat(idle).as("waits for the hold").isNotDone();
         connection.onRenew(Fault.NONE);
         time.advance(Duration.ofSeconds(3));
@@ -233,22 +233,22 @@ class MinimumHoldTests extends HoldScript {
         assertThat(idle).isDone();
         crash();
         assertThat(isFree()).isFalse();
-        assertThat(isFree(there, REPORT, ONCE)).isFalse();
+        assertThat(isFree(remote, REPORT, ONCE)).isFalse();
     }
 
     @Test
-    void aWallClockThatJumpsAheadDoesNotEndTheHold() {
-        take(HOLDING).close();
+    void wallClockJumpDoesNotEndHold() {
+        acquire(HOLDING).close();
 
         time.stepWallClock(HOLD.multipliedBy(2));
 
-        assertThat(isFree(here, JOB, ONCE)).as("the store decides").isFalse();
+        assertThat(isFree(local, JOB, ONCE)).as("the store decides").isFalse();
         assertThat(connection.acquisitions()).as("the store is asked").isEqualTo(2);
     }
 
     @Test
-    void aStoreWhoseRenewalsShortenALeaseKeepsTheHoldAfterTheWork() {
-        LastRenewal shortening = new LastRenewal();
+    void holdIsRewrittenIfRenewalsShortenLease() {
+        RenewalRecordingStore shortening = new RenewalRecordingStore();
         Lease lease =
                 builder("old", shortening).build().acquireAsync(JOB, HOLDING).join();
         time.advance(Duration.ofMinutes(1));
@@ -258,7 +258,7 @@ class MinimumHoldTests extends HoldScript {
         assertThat(shortening.length).as("written again").isEqualTo(HOLD.minusMinutes(1));
     }
 
-    private static final class Refusing implements LeaseGuard {
+    private static final class RejectingGuard implements LeaseGuard {
 
         @Override
         public boolean guards(String name) {
@@ -276,7 +276,7 @@ class MinimumHoldTests extends HoldScript {
         }
     }
 
-    private final class LastRenewal implements LeaseStore {
+    private final class RenewalRecordingStore implements LeaseStore {
 
         Duration length = Duration.ZERO;
 

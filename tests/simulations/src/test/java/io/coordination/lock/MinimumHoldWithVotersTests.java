@@ -30,31 +30,31 @@ class MinimumHoldWithVotersTests {
 
     private final SimulatedPeers voters = new SimulatedPeers(Duration.ofSeconds(10));
     private final FaultyStore connection = new FaultyStore(voters);
-    private final DistributedLockManager here = manager("here", connection);
-    private final DistributedLockManager there = manager("there", voters);
+    private final DistributedLockManager local = manager("here", connection);
+    private final DistributedLockManager remote = manager("there", voters);
 
     @Test
-    void aLongHoldLastsWhileItsHolderLives() {
-        assertThat(here.acquireAsync(JOB, LONG_HOLD).join().closeAndWait()).isTrue();
+    void longHoldLastsWhileHolderIsAlive() {
+        assertThat(local.acquireAsync(JOB, LONG_HOLD).join().closeAndWait()).isTrue();
 
         assertThat(secondsUntilFree()).as("seconds").isEqualTo(300);
     }
 
     @Tag("mutations")
     @Test
-    void aManagerThatTrustsVotersWithALongHoldIsNoticed() {
+    void relyingOnVotersForLongHoldIsDetected() {
         new Mutation(
                         "voters keep any hold",
                         "\\[seconds].*",
                         Mutant.of(HoldLimit.class, "? grant.tenure.lease", "? LockOptions.LONGEST"))
-                .assertNoticedWithin(1, seed -> aLongHoldLastsWhileItsHolderLives());
+                .assertDetectedWithin(1, seed -> longHoldLastsWhileHolderIsAlive());
     }
 
     @ParameterizedTest(name = "lease {0} s, hold {1} s: {2} s")
     @CsvSource({"30, 8, 10", "30, 300, 10", "4, 8, 4"})
-    void afterACrashTheLockIsKeptForOneLease(int lease, int hold, int kept) {
+    void lockIsKeptForOneLeaseAfterCrash(int lease, int hold, int kept) {
         LockOptions options = DEFAULTS.withLease(Duration.ofSeconds(lease)).withMinimumHold(Duration.ofSeconds(hold));
-        here.acquireAsync(JOB, options).join().close();
+        local.acquireAsync(JOB, options).join().close();
 
         connection.onRenew(Fault.SILENT);
         connection.onRelease(Fault.SILENT);
@@ -63,17 +63,17 @@ class MinimumHoldWithVotersTests {
     }
 
     @Test
-    void afterAShutdownTheLockIsKeptForOneLease() {
-        here.acquireAsync(JOB, LONG_HOLD).join().close();
+    void lockIsKeptForOneLeaseAfterShutdown() {
+        local.acquireAsync(JOB, LONG_HOLD).join().close();
         voters.pass(Duration.ofSeconds(62));
 
-        assertThat(here.shutDown()).isDone();
+        assertThat(local.shutDown()).isDone();
 
         assertThat(secondsUntilFree()).isEqualTo(10);
     }
 
     @Test
-    void aHoldThatVotersCannotKeepIsWarnedOfOnceForEachName() {
+    void unsupportedHoldLogsOneWarningPerName() {
         Logger logger = (Logger) LoggerFactory.getLogger("io.coordination.lock");
         Level before = logger.getLevel();
         ListAppender<ILoggingEvent> lines = new ListAppender<>();
@@ -81,11 +81,11 @@ class MinimumHoldWithVotersTests {
         logger.setLevel(Level.WARN);
         logger.addAppender(lines);
         try {
-            here.acquireAsync(Resource.of("billing", "1"), LONG_HOLD).join();
-            here.acquireAsync(Resource.of("billing", "2"), LONG_HOLD).join();
-            here.acquireAsync(Resource.named("brief"), DEFAULTS.withMinimumHold(Duration.ofSeconds(10)))
+            local.acquireAsync(Resource.of("billing", "1"), LONG_HOLD).join();
+            local.acquireAsync(Resource.of("billing", "2"), LONG_HOLD).join();
+            local.acquireAsync(Resource.named("brief"), DEFAULTS.withMinimumHold(Duration.ofSeconds(10)))
                     .join();
-            here.acquireAsync(JOB, DEFAULTS).join().holdFor(Duration.ofMinutes(1), Duration.ofMinutes(1));
+            local.acquireAsync(JOB, DEFAULTS).join().holdFor(Duration.ofMinutes(1), Duration.ofMinutes(1));
         } finally {
             logger.detachAppender(lines);
             logger.setLevel(before);
@@ -102,7 +102,7 @@ class MinimumHoldWithVotersTests {
     /** Voters keep a lease 2% longer than its holder does, which the rounding hides. */
     private long secondsUntilFree() {
         long start = voters.time().nanos();
-        CompletableFuture<Long> served = there.acquireAsync(JOB, DEFAULTS.withWaitAtMost(Duration.ofMinutes(6)))
+        CompletableFuture<Long> served = remote.acquireAsync(JOB, DEFAULTS.withWaitAtMost(Duration.ofMinutes(6)))
                 .thenApply(lease -> voters.time().nanos() - start);
         voters.pass(Duration.ofMinutes(6));
         return Duration.ofNanos(served.join()).toSeconds();

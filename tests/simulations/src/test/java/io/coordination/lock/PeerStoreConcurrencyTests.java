@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class PeerStoreConcurrencyTests {
 
     @Test
-    void underStressSomeOrderExplainsAllAnswers() {
+    void responsesAreLinearizableUnderStress() {
         ConcurrencyCheck.stress(PeerStoreSubject.class, PeerStoreSpecification.class, 10);
     }
 }

@@ -57,20 +57,20 @@ public class PeerStoreSubject {
 
     @Operation
     public String acquire(@Param(name = "ticket") int ticket, @Param(name = "resource") int resource) {
-        AcquireAnswer answer = answered(reply -> store.acquire(request(ticket, resource), reply));
+        AcquireAnswer answer = callAndAwait(reply -> store.acquire(request(ticket, resource), reply));
         // A lease that was released during its acquisition counts as granted and then released.
         return answer instanceof AcquireAnswer.Busy ? "busy" : "granted";
     }
 
     @Operation
     public String renew(@Param(name = "ticket") int ticket, @Param(name = "resource") int resource) {
-        RenewAnswer answer = answered(reply -> store.renew(request(ticket, resource), reply));
+        RenewAnswer answer = callAndAwait(reply -> store.renew(request(ticket, resource), reply));
         return answer instanceof RenewAnswer.Renewed ? "renewed" : "not held";
     }
 
     @Operation
     public void release(@Param(name = "ticket") int ticket, @Param(name = "resource") int resource) {
-        ReleaseAnswer unused = answered(reply -> store.release(RESOURCES.get(resource), TICKETS.get(ticket), reply));
+        ReleaseAnswer unused = callAndAwait(reply -> store.release(RESOURCES.get(resource), TICKETS.get(ticket), reply));
     }
 
     /** Returns the state that this voter would report to a recovering voter. */
@@ -109,7 +109,7 @@ public class PeerStoreSubject {
     }
 
     /** The response may come from whichever thread runs the store's effects. */
-    private static <A> A answered(Consumer<Consumer<A>> call) {
+    private static <A> A callAndAwait(Consumer<Consumer<A>> call) {
         AtomicReference<A> answer = new AtomicReference<>();
         call.accept(answer::set);
         while (answer.get() == null) {

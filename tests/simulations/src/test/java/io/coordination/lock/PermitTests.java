@@ -34,7 +34,7 @@ class PermitTests {
     private final LocalLeaseStore store = new LocalLeaseStore(time);
     private final FaultyStore counted = new FaultyStore(store);
     private final List<String> events = new ArrayList<>();
-    private final DistributedLockManager here = builder("here")
+    private final DistributedLockManager local = builder("here")
             .store(counted)
             .observer(new LockObserver() {
                 @Override
@@ -58,23 +58,23 @@ class PermitTests {
                 }
             })
             .build();
-    private final DistributedLockManager there = builder("there").build();
+    private final DistributedLockManager remote = builder("there").build();
 
     @Test
-    void theLastOfAThousandPermitsCostsOneCallOfTheStore() {
-        IntStream.range(0, 999).forEach(i -> take(there, THOUSAND));
+    void lastOfThousandPermitsCostsOneStoreCall() {
+        IntStream.range(0, 999).forEach(i -> acquire(remote, THOUSAND));
 
-        take(here, THOUSAND);
+        acquire(local, THOUSAND);
 
         assertThat(counted.acquisitions()).isEqualTo(1);
         assertThat(counted.releases()).isZero();
     }
 
     @Test
-    void aRefusalWithoutAWaitCostsOneCallOfTheStore() throws InterruptedException {
-        IntStream.range(0, 1_000).forEach(i -> take(there, THOUSAND));
+    void rejectionWithoutWaitCostsOneStoreCall() throws InterruptedException {
+        IntStream.range(0, 1_000).forEach(i -> acquire(remote, THOUSAND));
 
-        assertThat(here.tryAcquire(EXPORTS, THOUSAND.withWaitAtMost(Duration.ZERO)))
+        assertThat(local.tryAcquire(EXPORTS, THOUSAND.withWaitAtMost(Duration.ZERO)))
                 .isEmpty();
 
         assertThat(counted.acquisitions()).isEqualTo(1);
@@ -82,10 +82,10 @@ class PermitTests {
     }
 
     @Test
-    void theReleaseOfAnyOfAThousandPermitsServesAWaiterAtOnce() {
+    void releaseOfAnyPermitServesWaiterImmediately() {
         List<Lease> held =
-                IntStream.range(0, 1_000).mapToObj(i -> take(there, THOUSAND)).toList();
-        CompletableFuture<Lease> waiting = here.acquireAsync(EXPORTS, THOUSAND);
+                IntStream.range(0, 1_000).mapToObj(i -> acquire(remote, THOUSAND)).toList();
+        CompletableFuture<Lease> waiting = local.acquireAsync(EXPORTS, THOUSAND);
 
         held.get(777).close();
 
@@ -93,13 +93,13 @@ class PermitTests {
     }
 
     @Test
-    void waitersOfSeveralInstancesAreServedInTheirOrderOfArrival() {
+    void waitersOfSeveralInstancesAreServedInArrivalOrder() {
         DistributedLockManager third = builder("third").build();
         LockOptions seven = TWO.withPermits(7);
         List<Lease> held =
-                IntStream.range(0, 7).mapToObj(i -> take(third, seven)).toList();
+                IntStream.range(0, 7).mapToObj(i -> acquire(third, seven)).toList();
         List<CompletableFuture<Lease>> waiting = new ArrayList<>();
-        for (DistributedLockManager instance : List.of(here, here, there, here, there, there, here)) {
+        for (DistributedLockManager instance : List.of(local, local, remote, local, remote, remote, local)) {
             waiting.add(instance.acquireAsync(EXPORTS, seven));
             time.advance(Duration.ofMillis(1));
         }
@@ -113,10 +113,10 @@ class PermitTests {
     }
 
     @Test
-    void aHolderHandsItsPermitOverWithoutTheStore() {
-        Lease held = take(here, TWO);
-        take(here, TWO);
-        CompletableFuture<Lease> waiting = here.acquireAsync(EXPORTS, TWO);
+    void permitIsHandedOverWithoutStoreCall() {
+        Lease held = acquire(local, TWO);
+        acquire(local, TWO);
+        CompletableFuture<Lease> waiting = local.acquireAsync(EXPORTS, TWO);
 
         held.close();
 
@@ -126,31 +126,31 @@ class PermitTests {
 
     @Test
     void reentryKeepsItsPermit() throws InterruptedException {
-        here.run(
+        local.run(
                 EXPORTS,
                 TWO,
-                outer -> here.run(EXPORTS, TWO, inner -> {
+                outer -> local.run(EXPORTS, TWO, inner -> {
                     assertThat(inner.resource()).isEqualTo(outer.resource());
-                    assertThat(here.permits()).containsExactly(new PermitStatus(EXPORTS, 2, 1, 0));
+                    assertThat(local.permits()).containsExactly(new PermitStatus(EXPORTS, 2, 1, 0));
                 }));
     }
 
     @Test
-    void statusAndObserversSeeCallersAndNotTheirRequests() {
-        Lease elsewhere = take(there, TWO);
-        Lease held = take(here, TWO);
-        CompletableFuture<Lease> served = here.acquireAsync(EXPORTS, TWO);
-        CompletableFuture<Lease> cancelled = here.acquireAsync(EXPORTS, TWO);
+    void statusAndObserversCountCallersNotRequests() {
+        Lease remoteLease = acquire(remote, TWO);
+        Lease held = acquire(local, TWO);
+        CompletableFuture<Lease> served = local.acquireAsync(EXPORTS, TWO);
+        CompletableFuture<Lease> cancelled = local.acquireAsync(EXPORTS, TWO);
 
-        assertThat(here.permits()).containsExactly(new PermitStatus(EXPORTS, 2, 1, 2));
-        assertThat(here.locks().stream().mapToInt(LockStatus::waiting).sum()).isEqualTo(2);
-        assertThat(here.status(EXPORTS).orElseThrow().waiting()).isEqualTo(2);
-        assertThat(here.acquisitions(EXPORTS, 10))
+        assertThat(local.permits()).containsExactly(new PermitStatus(EXPORTS, 2, 1, 2));
+        assertThat(local.locks().stream().mapToInt(LockStatus::waiting).sum()).isEqualTo(2);
+        assertThat(local.status(EXPORTS).orElseThrow().waiting()).isEqualTo(2);
+        assertThat(local.acquisitions(EXPORTS, 10))
                 .filteredOn(each -> !each.holds())
                 .hasSize(2);
 
         cancelled.cancel(false);
-        elsewhere.close();
+        remoteLease.close();
         served.join().close();
         held.close();
         assertThat(events)
@@ -162,15 +162,15 @@ class PermitTests {
                         "acquired after waiting",
                         "ended",
                         "ended");
-        assertThat(here.whenIdle()).isDone();
+        assertThat(local.whenIdle()).isDone();
     }
 
     @ParameterizedTest
     @EnumSource(names = {"REQUEST_LOST", "REPLY_LOST", "THROWS", "SILENT"})
-    void aWaitWithoutAnswersEndsAsStoreUnavailable(FaultyStore.Fault fault) {
+    void waitWithoutResponsesEndsAsStoreUnavailable(FaultyStore.Fault fault) {
         counted.onAcquire(fault);
-        CompletableFuture<Lease> waiting = here.acquireAsync(EXPORTS, TWO.withWaitAtMost(Duration.ofSeconds(5)));
-        CompletableFuture<Lease> once = here.acquireAsync(Resource.named("other"), TWO.withWaitAtMost(Duration.ZERO));
+        CompletableFuture<Lease> waiting = local.acquireAsync(EXPORTS, TWO.withWaitAtMost(Duration.ofSeconds(5)));
+        CompletableFuture<Lease> once = local.acquireAsync(Resource.named("other"), TWO.withWaitAtMost(Duration.ZERO));
 
         time.advance(Duration.ofMinutes(1));
 
@@ -178,21 +178,21 @@ class PermitTests {
     }
 
     @Test
-    void aWaitEndsAsBusyAtItsDeadlineOrWithTheShutdown() {
-        take(there, TWO);
-        take(there, TWO);
-        CompletableFuture<Lease> brief = here.acquireAsync(EXPORTS, TWO.withWaitAtMost(Duration.ofSeconds(1)));
-        CompletableFuture<Lease> patient = here.acquireAsync(EXPORTS, TWO);
+    void waitEndsAtDeadlineOrShutdown() {
+        acquire(remote, TWO);
+        acquire(remote, TWO);
+        CompletableFuture<Lease> shortWait = local.acquireAsync(EXPORTS, TWO.withWaitAtMost(Duration.ofSeconds(1)));
+        CompletableFuture<Lease> longWait = local.acquireAsync(EXPORTS, TWO);
 
         time.advance(Duration.ofSeconds(1));
-        assertThat(reason(brief)).isEqualTo(Reason.BUSY);
-        assertThat(here.shutDown()).isDone();
-        assertThat(reason(patient)).isEqualTo(Reason.SHUT_DOWN);
+        assertThat(reason(shortWait)).isEqualTo(Reason.BUSY);
+        assertThat(local.shutDown()).isDone();
+        assertThat(reason(longWait)).isEqualTo(Reason.SHUT_DOWN);
     }
 
     @Test
-    void waitingForPermitsCountsAgainstTheLimitOfResources() {
-        IntStream.range(0, 1_000).forEach(i -> take(there, THOUSAND));
+    void waitingForPermitsCountsAgainstResourceLimit() {
+        IntStream.range(0, 1_000).forEach(i -> acquire(remote, THOUSAND));
         DistributedLockManager small = builder("small").maximumResources(100).build();
 
         assertThat(reason(small.acquireAsync(EXPORTS, THOUSAND))).isEqualTo(Reason.FULL);
@@ -200,11 +200,11 @@ class PermitTests {
     }
 
     @Test
-    void aMinimumHoldKeepsOnlyItsOwnPermit() {
+    void minimumHoldKeepsOnlyItsOwnPermit() {
         LockOptions options = TWO.withMinimumHold(Duration.ofSeconds(5));
-        take(here, options).close();
-        take(here, options).close();
-        CompletableFuture<Lease> third = here.acquireAsync(EXPORTS, options);
+        acquire(local, options).close();
+        acquire(local, options).close();
+        CompletableFuture<Lease> third = local.acquireAsync(EXPORTS, options);
 
         time.advance(Duration.ofSeconds(4));
         assertThat(third).isNotDone();
@@ -213,17 +213,17 @@ class PermitTests {
     }
 
     @Test
-    void threadsThatHoldAllPermitsAndWaitForEachOthersLockAreADeadlock() throws Exception {
+    void deadlockThroughPermitsIsDetected() throws Exception {
         Resource report = Resource.named("report");
         CyclicBarrier allHold = new CyclicBarrier(3);
         ExecutorService threads = Executors.newCachedThreadPool();
-        Callable<String> permitFirst = () -> there.call(EXPORTS, TWO, permit -> {
+        Callable<String> permitFirst = () -> remote.call(EXPORTS, TWO, permit -> {
             allHold.await();
-            return there.call(report, LockOptions.defaults(), lock -> "done");
+            return remote.call(report, LockOptions.defaults(), lock -> "done");
         });
-        Callable<String> reportFirst = () -> there.call(report, LockOptions.defaults(), lock -> {
+        Callable<String> reportFirst = () -> remote.call(report, LockOptions.defaults(), lock -> {
             allHold.await();
-            return there.call(EXPORTS, TWO, permit -> "done");
+            return remote.call(EXPORTS, TWO, permit -> "done");
         });
 
         List<Future<String>> calls = threads.invokeAll(List.of(permitFirst, permitFirst, reportFirst));
@@ -237,9 +237,9 @@ class PermitTests {
     }
 
     @Test
-    void aKeyMustLeaveRoomForTheNumber() {
+    void keyMustLeaveSpaceForPermitNumber() {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> here.acquire(Resource.of("a", "k".repeat(505)), TWO))
+                .isThrownBy(() -> local.acquire(Resource.of("a", "k".repeat(505)), TWO))
                 .withMessageContaining("must have at most 503 characters");
     }
 
@@ -253,7 +253,7 @@ class PermitTests {
                 .wakeUps(store);
     }
 
-    private static Lease take(DistributedLockManager locks, LockOptions options) {
+    private static Lease acquire(DistributedLockManager locks, LockOptions options) {
         return Objects.requireNonNull(locks.acquireAsync(EXPORTS, options).getNow(null));
     }
 

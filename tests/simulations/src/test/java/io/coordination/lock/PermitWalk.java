@@ -64,7 +64,7 @@ final class PermitWalk {
     void run() {
         for (int step = 0; step < STEPS; step++) {
             act(nodes.get(random.nextInt(nodes.size())));
-            pass(random.nextInt(random.nextInt(20) == 0 ? 700 : 30));
+            advance(random.nextInt(random.nextInt(20) == 0 ? 700 : 30));
         }
         hasFaults = false;
         serveAll();
@@ -72,13 +72,13 @@ final class PermitWalk {
 
     private void act(Node node) {
         int choice = random.nextInt(100);
-        List<Call> own = calls.stream().filter(call -> call.node == node).toList();
-        if (choice < 50 || own.isEmpty()) {
-            ask(node, options());
+        List<Call> nodeCalls = calls.stream().filter(call -> call.node == node).toList();
+        if (choice < 50 || nodeCalls.isEmpty()) {
+            request(node, options());
         } else if (choice < 90) {
-            own.stream().filter(Call::holds).findFirst().ifPresent(call -> call.lease.close());
+            nodeCalls.stream().filter(Call::holds).findFirst().ifPresent(call -> call.lease.close());
         } else if (choice < 98) {
-            count("cancellations", own.get(random.nextInt(own.size())).result.cancel(false));
+            count("cancellations", nodeCalls.get(random.nextInt(nodeCalls.size())).result.cancel(false));
         } else {
             node.crash();
         }
@@ -92,7 +92,7 @@ final class PermitWalk {
                 .withWaitAtMost(Duration.ofMillis(List.of(0, 200, 3_000, 3_000).get(random.nextInt(4))));
     }
 
-    private Call ask(Node node, LockOptions options) {
+    private Call request(Node node, LockOptions options) {
         Call call = new Call();
         call.node = node;
         call.options = options;
@@ -106,8 +106,8 @@ final class PermitWalk {
     private void granted(Call call, Lease lease) {
         count("grants", true);
         count("hand-overs", lease.token().value() % FencingToken.BLOCK != 0);
-        FencingToken before = lastTokens.put(lease.resource(), lease.token());
-        require(before == null || before.compareTo(lease.token()) < 0, "the token of a permit does not rise");
+        FencingToken previous = lastTokens.put(lease.resource(), lease.token());
+        require(previous == null || previous.compareTo(lease.token()) < 0, "the token of a permit does not rise");
         require(
                 IntStream.range(0, call.options.permits())
                         .anyMatch(number ->
@@ -127,9 +127,9 @@ final class PermitWalk {
         check();
     }
 
-    private void pass(int millis) {
-        for (int left = millis; left >= 0; left -= 50) {
-            time.advance(Duration.ofMillis(Math.min(left, 50)));
+    private void advance(int millis) {
+        for (int remaining = millis; remaining >= 0; remaining -= 50) {
+            time.advance(Duration.ofMillis(Math.min(remaining, 50)));
             check();
             if (violation != null) {
                 throw new IllegalStateException(violation);
@@ -156,36 +156,36 @@ final class PermitWalk {
     private void serveAll() {
         for (int round = 0; round < 12; round++) {
             closeAll();
-            pass(500);
+            advance(500);
         }
         require(calls.stream().allMatch(call -> call.result.isDone()), "a caller never got a response");
         closeAll();
         calls.clear();
-        LockOptions patient = LockOptions.defaults().withPermits(limit).withLease(LEASE.multipliedBy(60));
-        IntStream.range(0, 2 * limit).forEach(i -> ask(nodes.get(i % nodes.size()), patient));
-        pass(2_000);
+        LockOptions longLease = LockOptions.defaults().withPermits(limit).withLease(LEASE.multipliedBy(60));
+        IntStream.range(0, 2 * limit).forEach(i -> request(nodes.get(i % nodes.size()), longLease));
+        advance(2_000);
         require(calls.stream().filter(Call::holds).count() == limit, "a free permit is not used");
         for (int served = limit + 1; served <= 2 * limit; served++) {
             List<Call> holders = calls.stream().filter(Call::holds).toList();
             if (!holders.isEmpty()) {
                 holders.get(random.nextInt(holders.size())).lease.close();
             }
-            pass(400);
+            advance(400);
             require(calls.stream().filter(call -> call.lease != null).count() == served, "a release serves no waiter");
         }
         closeAll();
-        pass(400);
+        advance(400);
         require(nodes.stream().allMatch(node -> node.locks.whenIdle().isDone()), "a manager is not idle at the end");
-        pass(0);
+        advance(0);
     }
 
     private void closeAll() {
         List.copyOf(calls).stream().filter(call -> call.lease != null).forEach(call -> call.lease.close());
     }
 
-    private void require(boolean condition, String otherwise) {
+    private void require(boolean condition, String message) {
         if (!condition && violation == null) {
-            violation = otherwise;
+            violation = message;
         }
     }
 

@@ -39,8 +39,8 @@ class PermitWalkTests {
     @Tag("mutations")
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutations")
-    void aWeakenedRuleIsCaught(Mutation mutation) {
-        mutation.assertNoticedWithin(SEEDS, seed -> new PermitWalk(seed, new TreeMap<>()).run());
+    void weakenedRuleIsDetected(Mutation mutation) {
+        mutation.assertDetectedWithin(SEEDS, seed -> new PermitWalk(seed, new TreeMap<>()).run());
     }
 
     static Stream<Mutation> mutations() {
@@ -71,8 +71,8 @@ class PermitWalkTests {
                         "a later caller.*|.*used again",
                         Mutant.of(
                                 PermitQueue.class,
-                                "asked.clear(place.permit.number()); Waiter first = callers.queue.peek();",
-                                "asked.clear(place.permit.number()); Waiter first = callers.queue.peekLast();")),
+                                "requested.clear(placeholder.permit.number()); Waiter first = callers.queue.peek();",
+                                "requested.clear(placeholder.permit.number()); Waiter first = callers.queue.peekLast();")),
                 new Mutation(
                         "callers wait for only one permit",
                         "a release serves no waiter|a free permit is not used",
@@ -80,6 +80,6 @@ class PermitWalkTests {
                 new Mutation(
                         "a grant that no caller wants is kept",
                         "a free permit is not used|a release serves no waiter|.*not idle.*",
-                        Mutant.of(PermitQueue.class, "} else { out.leave(place);", "} else {")));
+                        Mutant.of(PermitQueue.class, "} else { outlet.leave(placeholder);", "} else {")));
     }
 }

@@ -11,98 +11,98 @@ import org.junit.jupiter.api.Test;
 class ResourceLockTests extends LockScript {
 
     @Test
-    void aGrantThatComesAfterTheLastWaiterLeftIsGivenBack() {
-        Waiter waiter = lock.want(OPTIONS, HOLDER, now());
-        LeaseRequest request = theOnly(Effect.Ask.class).request();
+    void grantAfterLastWaiterLeftIsReleased() {
+        Waiter waiter = lock.acquire(OPTIONS, HOLDER, now());
+        LeaseRequest request = takeSingle(Effect.Acquire.class).request();
         lock.giveUp(waiter, now());
         lock.releaseAnswered(request.ticket(), new ReleaseAnswer.Released(), now());
         effects.clear();
 
         lock.answered(request, granted(request, false), now());
 
-        assertThat(theOnly(Effect.Release.class).ticket()).isEqualTo(request.ticket());
+        assertThat(takeSingle(Effect.Release.class).ticket()).isEqualTo(request.ticket());
     }
 
     @Test
-    void aGrantOfAnEarlierAcquisitionIsGivenBackAndTheLaterOneStands() {
-        Waiter first = lock.want(OPTIONS, HOLDER, now());
-        LeaseRequest late = theOnly(Effect.Ask.class).request();
+    void lateGrantIsReleasedAndCurrentGrantIsKept() {
+        Waiter first = lock.acquire(OPTIONS, HOLDER, now());
+        LeaseRequest late = takeSingle(Effect.Acquire.class).request();
         lock.giveUp(first, now());
-        Waiter second = lock.want(OPTIONS, HOLDER, now());
-        LeaseRequest current = theOnly(Effect.Ask.class).request();
+        Waiter second = lock.acquire(OPTIONS, HOLDER, now());
+        LeaseRequest current = takeSingle(Effect.Acquire.class).request();
         lock.answered(current, granted(current, false), now());
-        assertThat(theOnly(Effect.Give.class).grant().waiter).isSameAs(second);
+        assertThat(takeSingle(Effect.DeliverGrant.class).grant().waiter).isSameAs(second);
         effects.clear();
 
         lock.answered(late, granted(late, false), now());
-        assertThat(theOnly(Effect.Release.class).ticket()).isEqualTo(late.ticket());
+        assertThat(takeSingle(Effect.Release.class).ticket()).isEqualTo(late.ticket());
         lock.answered(current, granted(current, false), now());
         assertThat(effects).as("a duplicate response").isEmpty();
     }
 
     @Test
-    void aGrantThatIsOlderThanItsLeaseIsGivenBackAndTheNextAttemptHasANewTicketAndPauses() {
-        lock.want(OPTIONS.withWaitAtMost(Duration.ofMinutes(5)), HOLDER, now());
-        LeaseRequest request = theOnly(Effect.Ask.class).request();
+    void expiredGrantIsReleasedAndRetriedWithNewTicket() {
+        lock.acquire(OPTIONS.withWaitAtMost(Duration.ofMinutes(5)), HOLDER, now());
+        LeaseRequest request = takeSingle(Effect.Acquire.class).request();
         millis += LEASE.toMillis();
 
         lock.answered(request, granted(request, false), now());
 
-        assertThat(theOnly(Effect.Release.class).ticket()).isEqualTo(request.ticket());
-        assertThat(all(Effect.Ask.class)).isEmpty();
+        assertThat(takeSingle(Effect.Release.class).ticket()).isEqualTo(request.ticket());
+        assertThat(all(Effect.Acquire.class)).isEmpty();
         millis += OPTIONS.retryInterval().toMillis();
         lock.tick(now());
-        assertThat(theOnly(Effect.Ask.class).request().ticket()).isGreaterThan(request.ticket());
+        assertThat(takeSingle(Effect.Acquire.class).request().ticket()).isGreaterThan(request.ticket());
     }
 
     @Test
-    void aBusyWaiterAsksAgainWhenTheRemainingLeaseHasPassedAndNotBefore() {
-        lock.want(OPTIONS, HOLDER, now());
-        busy(theOnly(Effect.Ask.class).request(), Duration.ofSeconds(7));
+    void busyWaiterRetriesWhenRemainingLeaseHasPassed() {
+        lock.acquire(OPTIONS, HOLDER, now());
+        busy(takeSingle(Effect.Acquire.class).request(), Duration.ofSeconds(7));
         millis += 6_900;
         lock.tick(now());
-        assertThat(all(Effect.Ask.class)).isEmpty();
+        assertThat(all(Effect.Acquire.class)).isEmpty();
         millis += 100;
         assertThat(lock.due()).isEqualTo(now().nanos());
         lock.tick(now());
-        theOnly(Effect.Ask.class);
+        takeSingle(Effect.Acquire.class);
     }
 
     @Test
-    void aWakeUpMakesAWaiterAskAtOnceButUselessOnesSoManyTimesInARetryInterval() {
-        lock.want(OPTIONS, HOLDER, now());
-        busy(theOnly(Effect.Ask.class).request(), Duration.ofSeconds(20));
+    void wakeUpsTriggerRetriesButAreRateLimited() {
+        lock.acquire(OPTIONS, HOLDER, now());
+        busy(takeSingle(Effect.Acquire.class).request(), Duration.ofSeconds(20));
         for (int i = 0; i < 16; i++) {
-            lock.woken(now());
-            busy(theOnly(Effect.Ask.class).request(), Duration.ofSeconds(20));
+            lock.onWakeUp(now());
+            busy(takeSingle(Effect.Acquire.class).request(), Duration.ofSeconds(20));
             millis += 1;
         }
         for (int i = 0; i < 50; i++) {
-            lock.woken(now());
+            lock.onWakeUp(now());
             millis += 1;
         }
-        assertThat(all(Effect.Ask.class)).isEmpty();
+        assertThat(all(Effect.Acquire.class)).isEmpty();
         millis += 34;
         lock.tick(now());
-        theOnly(Effect.Ask.class);
+        takeSingle(Effect.Acquire.class);
     }
 
     @Test
-    void aWakeUpThatCrossesAnAttemptIsNotLost() {
-        lock.want(OPTIONS, HOLDER, now());
-        LeaseRequest request = theOnly(Effect.Ask.class).request();
-        lock.woken(now());
+    void wakeUpDuringAttemptIsNotLost() {
+        lock.acquire(OPTIONS, HOLDER, now());
+        LeaseRequest request = takeSingle(Effect.Acquire.class).request();
+        lock.onWakeUp(now());
         busy(request, Duration.ofSeconds(20));
-        theOnly(Effect.Ask.class);
+        takeSingle(Effect.Acquire.class);
     }
 
     @Test
     void attemptsBackOffWhileTheStoreFails() {
-        lock.want(OPTIONS.withWaitAtMost(Duration.ofMinutes(2)), HOLDER, now());
+        lock.acquire(OPTIONS.withWaitAtMost(Duration.ofMinutes(2)), HOLDER, now());
         List<Long> pauses = new ArrayList<>();
         for (int i = 0; i < 9; i++) {
             lock.answered(
-                    theOnly(Effect.Ask.class).request(),
+                    takeSingle(Effect.Acquire.class).request(),
                     new AcquireAnswer.Unknown(new IllegalStateException("down")),
                     now());
             long next = Duration.ofNanos(lock.due()).toMillis();
@@ -114,61 +114,61 @@ class ResourceLockTests extends LockScript {
     }
 
     @Test
-    void aWaiterWhoWantsAnotherLeaseIsNotHandedThisOne() {
+    void noHandoverToWaiterWithDifferentLeaseLength() {
         Grant grant = hold(OPTIONS, false);
-        lock.want(OPTIONS.withLease(Duration.ofSeconds(5)), HOLDER, now());
+        lock.acquire(OPTIONS.withLease(Duration.ofSeconds(5)), HOLDER, now());
         effects.clear();
         lock.released(grant, now());
-        assertThat(all(Effect.Give.class)).isEmpty();
-        theOnly(Effect.Release.class);
-        assertThat(theOnly(Effect.Ask.class).request().lease()).isEqualTo(Duration.ofSeconds(5));
+        assertThat(all(Effect.DeliverGrant.class)).isEmpty();
+        takeSingle(Effect.Release.class);
+        assertThat(takeSingle(Effect.Acquire.class).request().lease()).isEqualTo(Duration.ofSeconds(5));
     }
 
     @Test
-    void aLeaseThatIsDueForRenewalIsNotHandedOver() {
+    void leaseDueForRenewalIsNotHandedOver() {
         Grant grant = hold(OPTIONS, false);
-        lock.want(OPTIONS, HOLDER, now());
+        lock.acquire(OPTIONS, HOLDER, now());
         effects.clear();
         millis += LEASE.toMillis() / 3;
         lock.released(grant, now());
-        assertThat(all(Effect.Give.class)).isEmpty();
-        theOnly(Effect.Ask.class);
+        assertThat(all(Effect.DeliverGrant.class)).isEmpty();
+        takeSingle(Effect.Acquire.class);
     }
 
     @Test
-    void handOversToOneselfAreBoundedInCountWhileOthersWait() {
+    void localHandoversAreLimitedInCountWhileOthersWait() {
         Grant grant = hold(OPTIONS, true);
         int handOvers = 0;
         while (true) {
-            lock.want(OPTIONS, HOLDER, now());
+            lock.acquire(OPTIONS, HOLDER, now());
             effects.clear();
             lock.released(grant, now());
-            if (all(Effect.Give.class).isEmpty()) {
+            if (all(Effect.DeliverGrant.class).isEmpty()) {
                 break;
             }
-            grant = theOnly(Effect.Give.class).grant();
+            grant = takeSingle(Effect.DeliverGrant.class).grant();
             handOvers++;
         }
-        assertThat(handOvers).isEqualTo(Tenure.HAND_OVERS_BEFORE_OTHERS);
+        assertThat(handOvers).isEqualTo(Tenure.MAX_CONTENDED_HAND_OVERS);
     }
 
     @Test
-    void handOversToOneselfAreBoundedInTimeWhileOthersWait() {
+    void localHandoversAreLimitedInTimeWhileOthersWait() {
         Grant grant = hold(OPTIONS, true);
         for (int i = 0; i < 4; i++) {
             millis += LEASE.toMillis() / 3;
             lock.tick(now());
-            LeaseRequest renewal = theOnly(Effect.Renew.class).request();
+            LeaseRequest renewal = takeSingle(Effect.Renew.class).request();
             lock.renewalAnswered(renewal, new RenewAnswer.Renewed(renewal.sentAt(), true), now());
         }
-        lock.want(OPTIONS, HOLDER, now());
+        lock.acquire(OPTIONS, HOLDER, now());
         effects.clear();
         lock.released(grant, now());
-        assertThat(all(Effect.Give.class)).isEmpty();
+        assertThat(all(Effect.DeliverGrant.class)).isEmpty();
     }
 
     @Test
-    void aRenewalThatIsNotAnsweredPutsTheLeaseAtRiskAndIsRepeatedWithinTheLease() {
+    void unansweredRenewalPutsLeaseAtRiskAndIsRetried() {
         Grant grant = hold(OPTIONS, false);
         int renewals = 0;
         while (grant.state() != LeaseState.LOST) {
@@ -185,7 +185,7 @@ class ResourceLockTests extends LockScript {
     }
 
     @Test
-    void aStaleGrantCannotBeReleasedInPlaceOfItsSuccessor() {
+    void staleGrantCannotReleaseItsSuccessor() {
         Grant stale = hold(OPTIONS.withRenew(false), false);
         millis += LEASE.toMillis();
         lock.tick(now());
@@ -197,7 +197,7 @@ class ResourceLockTests extends LockScript {
     }
 
     @Test
-    void aReleaseIsRepeatedUntilTheLeaseMustHaveRunOutAndThenForgotten() {
+    void releaseIsRetriedUntilLeaseMustHaveExpired() {
         Grant grant = hold(OPTIONS, false);
         lock.released(grant, now());
         int releases = 0;
@@ -213,11 +213,11 @@ class ResourceLockTests extends LockScript {
     }
 
     @Test
-    void whoTriesOnceIsRefusedAtOnceWhileThisInstanceHolds() {
+    void singleAttemptFailsImmediatelyIfHeldLocally() {
         hold(OPTIONS, false);
         effects.clear();
-        lock.want(OPTIONS.withWaitAtMost(Duration.ZERO), HOLDER, now());
-        assertThat(theOnly(Effect.Refuse.class).refusal().holder()).isEqualTo(HOLDER.toString());
+        lock.acquire(OPTIONS.withWaitAtMost(Duration.ZERO), HOLDER, now());
+        assertThat(takeSingle(Effect.Refuse.class).refusal().holder()).isEqualTo(HOLDER.toString());
         assertThat(lock.waiters.queue).isEmpty();
     }
 }

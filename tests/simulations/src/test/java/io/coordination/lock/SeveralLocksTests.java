@@ -36,7 +36,7 @@ class SeveralLocksTests {
             .build();
 
     @Test
-    void resourcesAreOrderedByNameAndKeyWithoutDuplicates() {
+    void resourcesAreSortedAndDeduplicated() {
         Resource umlaut = Resource.of("account", "ä");
         Resource upperCase = Resource.of("account", "Z");
         Resource otherName = Resource.of("accounts", "0");
@@ -47,17 +47,17 @@ class SeveralLocksTests {
     }
 
     @Test
-    void aCallLocksFromOneToAThousandResources() throws InterruptedException {
+    void callLocksOneToThousandResources() throws InterruptedException {
         List<Resource> tooMany = IntStream.rangeClosed(0, 1_000)
                 .mapToObj(key -> Resource.of("seat", "" + key))
                 .toList();
         assertThatThrownBy(() -> locks.acquireAll(tooMany)).hasMessageContaining("at most 1000");
         assertThatThrownBy(() -> locks.acquireAll(List.of())).hasMessageContaining("at least one");
 
-        List<Resource> most = tooMany.subList(0, 1_000);
-        locks.runAll(most, lease -> assertThat(lease.byResource()).hasSize(1_000));
+        List<Resource> maximum = tooMany.subList(0, 1_000);
+        locks.runAll(maximum, lease -> assertThat(lease.byResource()).hasSize(1_000));
         assertThat(locks.callAllAsync(
-                        LockSet.of(most, OPTIONS),
+                        LockSet.of(maximum, OPTIONS),
                         lease -> CompletableFuture.completedFuture(
                                 lease.byResource().size())))
                 .isCompletedWithValue(1_000);
@@ -65,7 +65,7 @@ class SeveralLocksTests {
     }
 
     @Test
-    void theCurrentLeaseStandsForAllUntilOneIsReentered() throws InterruptedException {
+    void currentLeaseRepresentsAllUntilOneIsReentered() throws InterruptedException {
         locks.runAll(List.of(B, A), both -> {
             assertThat(locks.current()).containsSame(both);
             assertThat(both.resource()).isEqualTo(A);
@@ -79,14 +79,14 @@ class SeveralLocksTests {
     }
 
     @Test
-    void aPermitIsFoundUnderTheRequestedResource() throws InterruptedException {
+    void permitIsFoundUnderRequestedResource() throws InterruptedException {
         locks.runAll(
                 LockSet.of(A, OPTIONS.withPermits(3)),
                 lease -> assertThat(lease.byResource()).containsOnlyKeys(A));
     }
 
     @Test
-    void theShortestWaitIsTheDeadlineOfAllResources() throws InterruptedException {
+    void shortestWaitIsDeadlineForAllResources() throws InterruptedException {
         Lease first = locks.acquire(A);
         locks.acquire(B);
         CompletableFuture<Lease> call = waitingFor(
@@ -106,7 +106,7 @@ class SeveralLocksTests {
     }
 
     @Test
-    void aStoreThatHadNoTimeToAnswerIsNotReportedAsUnavailable() throws InterruptedException {
+    void storeWithNoTimeToRespondIsNotUnavailable() throws InterruptedException {
         Lease first = locks.acquire(A);
         CompletableFuture<Lease> call = locks.acquireAllAsync(LockSet.of(List.of(A, B), OPTIONS));
         time.advance(Duration.ofMillis(9_999));
@@ -125,7 +125,7 @@ class SeveralLocksTests {
     }
 
     @Test
-    void aLossEndsTheWaitForTheOtherResources() throws InterruptedException {
+    void lossEndsWaitForRemainingResources() throws InterruptedException {
         locks.acquire(C);
         CompletableFuture<Lease> call = waitingFor(C, LockSet.of(List.of(A, B, C), OPTIONS));
 
@@ -142,7 +142,7 @@ class SeveralLocksTests {
     }
 
     @Test
-    void anInterruptReleasesTheEarlierLocks() throws InterruptedException {
+    void interruptReleasesEarlierLocks() throws InterruptedException {
         locks.acquire(B);
         Thread.currentThread().interrupt();
 
@@ -152,31 +152,31 @@ class SeveralLocksTests {
     }
 
     @Test
-    void onlyLocksUnderWhichWorkWasDoneKeepTheirMinimumHold() throws InterruptedException {
-        LockOptions resting = ONCE.withMinimumHold(Duration.ofMinutes(1));
+    void onlyUsedLocksKeepTheirMinimumHold() throws InterruptedException {
+        LockOptions withHold = ONCE.withMinimumHold(Duration.ofMinutes(1));
         locks.acquire(C);
 
         locks.run(
                 A,
-                resting,
+                withHold,
                 outer -> assertThatExceptionOfType(LockNotAcquiredException.class)
-                        .isThrownBy(() -> locks.acquireAll(LockSet.of(List.of(A, B, C), resting))));
+                        .isThrownBy(() -> locks.acquireAll(LockSet.of(List.of(A, B, C), withHold))));
 
         assertThat(locks.tryAcquire(A, ONCE)).isEmpty();
         assertThat(locks.tryAcquire(B, ONCE)).isPresent();
     }
 
     @Test
-    void aLockCanBeReenteredByAnyNumberOfCalls() throws InterruptedException {
+    void lockCanBeReenteredAnyNumberOfTimes() throws InterruptedException {
         locks.run(A, outer -> {
-            for (int i = 0; i <= LossListeners.MOST; i++) {
+            for (int i = 0; i <= LossListeners.MAX_LISTENERS; i++) {
                 locks.runAll(List.of(A, B), lease -> {});
             }
         });
     }
 
     @Test
-    void aLeaseThatWasClosedEarlyDoesNotHideTheLossOfAnother() throws InterruptedException {
+    void earlyClosedLeaseDoesNotHideLossOfAnother() throws InterruptedException {
         Lease all = locks.acquireAll(List.of(A, B, C));
         List<Resource> reported = new ArrayList<>();
         all.onLost(loss -> reported.add(loss.resource()));
@@ -191,7 +191,7 @@ class SeveralLocksTests {
     }
 
     @Test
-    void oneResourceThatInterruptsMakesEachLossInterrupt() {
+    void interruptOnLossAppliesToAllResources() {
         LockSet both = LockSet.of(
                 List.of(A, B), resource -> resource.equals(A) ? OPTIONS.withOnLost(OnLost.INTERRUPT) : OPTIONS);
 

@@ -41,10 +41,10 @@ final class SeveralLocksWalk {
 
     private record Instance(DistributedLockManager locks, FaultyStore store) {}
 
-    private record Request(Resource resource, CompletableFuture<Lease> answer) {
+    private record Request(Resource resource, CompletableFuture<Lease> response) {
         @Nullable
         Lease lease() {
-            return answer.isCompletedExceptionally() ? null : answer.getNow(null);
+            return response.isCompletedExceptionally() ? null : response.getNow(null);
         }
     }
 
@@ -56,7 +56,7 @@ final class SeveralLocksWalk {
             FaultyStore store = new FaultyStore(shared);
             DistributedLockManager locks = new LockManagerBuilder()
                     .process(new ProcessId("node-" + i, 1))
-                    .store(new Delayed(store))
+                    .store(new DelayingStore(store))
                     .wakeUps(shared)
                     .timeSource(time)
                     .scheduler(time)
@@ -86,7 +86,7 @@ final class SeveralLocksWalk {
         for (int i = 0;
                 !calls.isEmpty()
                         || !instances.stream()
-                                .allMatch(each -> each.locks().whenIdle().isDone());
+                                .allMatch(candidate -> candidate.locks().whenIdle().isDone());
                 i++) {
             require(i < STEPS, "a call or a lock remains");
             step();
@@ -94,23 +94,23 @@ final class SeveralLocksWalk {
     }
 
     private void act(Instance instance) {
-        int dice = random.nextInt(100);
-        if (dice < 12) {
+        int roll = random.nextInt(100);
+        if (roll < 12) {
             List<Resource> keys = random.ints(1 + random.nextInt(4), 0, KEYS.size())
                     .mapToObj(KEYS::get)
                     .toList();
             calls.add(
                     new Call(instance, keys, STEP.multipliedBy(random.nextInt(5) == 0 ? 0 : 1 + random.nextInt(100))));
-        } else if (dice < 16) {
+        } else if (roll < 16) {
             instance.locks().revoke(KEYS.get(random.nextInt(KEYS.size()))).ifPresent(loss -> count("revocations"));
-        } else if (dice < 17 && !calls.isEmpty()) {
+        } else if (roll < 17 && !calls.isEmpty()) {
             calls.get(random.nextInt(calls.size())).result.cancel(false);
-        } else if (dice < 18) {
+        } else if (roll < 18) {
             setFault(
                     instance.store(),
                     random.nextBoolean() ? FaultyStore.Fault.REQUEST_LOST : FaultyStore.Fault.REPLY_LOST);
             count("store faults");
-        } else if (dice < 23) {
+        } else if (roll < 23) {
             setFault(instance.store(), FaultyStore.Fault.NONE);
         }
     }
@@ -168,10 +168,10 @@ final class SeveralLocksWalk {
             this.deadline = wait.isZero() ? Long.MAX_VALUE : time.nanos() + wait.toNanos();
             LockOptions options =
                     OPTIONS.withWaitAtMost(wait).withMinimumHold(STEP.multipliedBy(random.nextInt(2) * 20L));
-            this.result = AsyncGroupAcquisition.acquire(LockSet.of(keys, options), Map.of(), time, (resource, own) -> {
-                CompletableFuture<Lease> answer = instance.locks().acquireAsync(resource, own);
-                requests.add(new Request(resource, answer));
-                return answer;
+            this.result = AsyncGroupAcquisition.acquire(LockSet.of(keys, options), Map.of(), time, (resource, resourceOptions) -> {
+                CompletableFuture<Lease> response = instance.locks().acquireAsync(resource, resourceOptions);
+                requests.add(new Request(resource, response));
+                return response;
             });
         }
 
@@ -185,7 +185,7 @@ final class SeveralLocksWalk {
         @Nullable
         Resource awaited() {
             Request last = requests.get(requests.size() - 1);
-            return last.answer().isDone() ? null : last.resource();
+            return last.response().isDone() ? null : last.resource();
         }
 
         /** Checks the call and lets it work for one step. Returns whether it has ended. */
@@ -215,20 +215,20 @@ final class SeveralLocksWalk {
             }
         }
 
-        private boolean work(Lease all) {
-            require(all.byResource().keySet().equals(Set.copyOf(keys)), "a call runs without one of its keys");
-            require(hadLoss == (all.state() == LeaseState.LOST), "losing one lease does not mark the whole group as lost");
+        private boolean work(Lease groupLease) {
+            require(groupLease.byResource().keySet().equals(Set.copyOf(keys)), "a call runs without one of its keys");
+            require(hadLoss == (groupLease.state() == LeaseState.LOST), "losing one lease does not mark the whole group as lost");
             if (stepsWorked++ == 0 && !hadLoss) {
-                all.byResource().forEach((key, lease) -> {
-                    Long before = lastTokens.put(key, lease.token().value());
-                    require(before == null || before < lease.token().value(), "a token does not increase");
+                groupLease.byResource().forEach((key, lease) -> {
+                    Long previous = lastTokens.put(key, lease.token().value());
+                    require(previous == null || previous < lease.token().value(), "a token does not increase");
                 });
             }
             if (stepsWorked < workSteps) {
                 return false;
             }
-            count(hadLoss ? "lost during work" : all.byResource().size() > 1 ? "completed with several keys" : "completed with one key");
-            all.close();
+            count(hadLoss ? "lost during work" : groupLease.byResource().size() > 1 ? "completed with several keys" : "completed with one key");
+            groupLease.close();
             return true;
         }
 
@@ -239,26 +239,26 @@ final class SeveralLocksWalk {
     }
 
     /** Delays each request and each response by up to 4 ms. */
-    private final class Delayed implements LeaseStore {
+    private final class DelayingStore implements LeaseStore {
         private final LeaseStore store;
 
-        Delayed(LeaseStore store) {
+        DelayingStore(LeaseStore store) {
             this.store = store;
         }
 
         @Override
         public void acquire(LeaseRequest request, Consumer<? super AcquireAnswer> reply) {
-            later(() -> store.acquire(request, answer -> later(() -> reply.accept(answer))));
+            later(() -> store.acquire(request, response -> later(() -> reply.accept(response))));
         }
 
         @Override
         public void renew(LeaseRequest request, Consumer<? super RenewAnswer> reply) {
-            later(() -> store.renew(request, answer -> later(() -> reply.accept(answer))));
+            later(() -> store.renew(request, response -> later(() -> reply.accept(response))));
         }
 
         @Override
         public void release(Resource resource, Ticket ticket, Consumer<? super ReleaseAnswer> reply) {
-            later(() -> store.release(resource, ticket, answer -> later(() -> reply.accept(answer))));
+            later(() -> store.release(resource, ticket, response -> later(() -> reply.accept(response))));
         }
 
         private void later(Runnable action) {

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class SeveralLocksWalkTests {
 
     /** The minimum count of each event per 100 walks. */
-    private static final Map<String, Long> LEAST = Map.of(
+    private static final Map<String, Long> MIN_COUNTS = Map.of(
             "completed with several keys", 1_000L,
             "lost during work", 100L,
             "store faults", 500L,
@@ -23,7 +23,7 @@ class SeveralLocksWalkTests {
             "released after CancellationException", 50L);
 
     @Test
-    void aCallGetsAllItsKeysOrNoneWhateverHappens() {
+    void callAcquiresAllKeysOrNoneUnderFaults() {
         long first = Long.getLong("walk.seed", 0);
         long seeds = Long.getLong("walk.seed") != null ? 1 : Long.getLong("walk.seeds", 100);
         Map<String, Long> counts = new TreeMap<>();
@@ -34,16 +34,16 @@ class SeveralLocksWalkTests {
         }
         System.out.println("walks with several locks: " + seeds + " seeds, " + counts);
         if (seeds > 1) {
-            LEAST.forEach((event, least) -> assertThat(counts.getOrDefault(event, 0L) * 100 / seeds)
+            MIN_COUNTS.forEach((event, minimum) -> assertThat(counts.getOrDefault(event, 0L) * 100 / seeds)
                     .as(event)
-                    .isGreaterThan(least));
+                    .isGreaterThan(minimum));
         }
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutations")
-    void aWeakenedRuleIsNoticed(Mutation mutation) {
-        mutation.assertNoticedWithin(50, seed -> new SeveralLocksWalk(seed).run());
+    void weakenedRuleIsDetected(Mutation mutation) {
+        mutation.assertDetectedWithin(50, seed -> new SeveralLocksWalk(seed).run());
     }
 
     static Stream<Mutation> mutations() {
@@ -57,7 +57,7 @@ class SeveralLocksWalkTests {
                         "a failed call keeps a lock",
                         Mutant.of(
                                 AsyncGroupAcquisition.class,
-                                "Lease closed = group.giveBack();",
+                                "Lease closed = group.releaseAll();",
                                 "if (result.completeExceptionally(outcome)) { return; } $0")),
                 new Mutation(
                         "an unused lock keeps its minimum hold",
@@ -66,7 +66,7 @@ class SeveralLocksWalkTests {
                 new Mutation(
                         "each key has its own deadline",
                         "a call waits past its deadline",
-                        Mutant.of(GroupAcquisition.class, "waitNanos - (time.nanos() - began)", "waitNanos")),
+                        Mutant.of(GroupAcquisition.class, "waitNanos - (time.nanos() - startedAt)", "waitNanos")),
                 new Mutation(
                         "a loss does not end the wait",
                         "a call waits although it has lost a lease",

@@ -4,23 +4,23 @@ package io.coordination.lock;
 public class ShutDownSpecification {
 
     private final boolean[] held = new boolean[ShutDownSubject.THREADS];
-    private boolean down;
+    private boolean isShutDown;
 
     public String acquire(int thread) {
         if (held[thread]) {
             return "already held";
         }
-        held[thread] = !down;
-        return down ? "SHUT_DOWN" : "granted";
+        held[thread] = !isShutDown;
+        return isShutDown ? "SHUT_DOWN" : "granted";
     }
 
     public boolean release(int thread) {
-        boolean was = held[thread];
+        boolean wasHeld = held[thread];
         held[thread] = false;
-        return was;
+        return wasHeld;
     }
 
     public void shutDown() {
-        down = true;
+        isShutDown = true;
     }
 }

@@ -27,7 +27,7 @@ public class ShutDownSubject {
             .mapToObj(thread -> Resource.of("seat", "A-" + thread))
             .toList();
 
-    private volatile @Nullable CompletableFuture<Void> down;
+    private volatile @Nullable CompletableFuture<Void> shutdown;
 
     @Operation
     public String acquire(@Param(gen = ThreadIdGen.class) int thread) throws InterruptedException {
@@ -55,15 +55,15 @@ public class ShutDownSubject {
 
     @Operation
     public void shutDown() {
-        down = locks.shutDown();
+        shutdown = locks.shutDown();
     }
 
     @Validate
-    public void theShutdownIsOverWhenNothingIsHeld() {
-        CompletableFuture<Void> end = down;
-        boolean holds = IntStream.range(0, THREADS).anyMatch(thread -> held[thread] != null);
-        if (end != null && end.isDone() == holds) {
-            throw new IllegalStateException(holds ? "the shutdown completed while a lease is held" : "the shutdown never completed");
+    public void shutdownCompletesWhenNothingIsHeld() {
+        CompletableFuture<Void> shutdownFuture = shutdown;
+        boolean isAnyHeld = IntStream.range(0, THREADS).anyMatch(thread -> held[thread] != null);
+        if (shutdownFuture != null && shutdownFuture.isDone() == isAnyHeld) {
+            throw new IllegalStateException(isAnyHeld ? "the shutdown completed while a lease is held" : "the shutdown never completed");
         }
     }
 }

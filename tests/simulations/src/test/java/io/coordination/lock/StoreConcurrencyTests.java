@@ -10,19 +10,19 @@ import org.junit.jupiter.api.Test;
 class StoreConcurrencyTests {
 
     @Test
-    void underStressSomeOrderExplainsAllAnswers() {
+    void storeIsLinearizableUnderStress() {
         ConcurrencyCheck.stress(StoreSubject.class, StoreSpecification.class, 10);
     }
 
     @Test
     @Tag("system")
-    void inModelsSomeOrderExplainsAllAnswers() {
+    void storeIsLinearizableUnderModelChecking() {
         ConcurrencyCheck.modelCheck(StoreSubject.class, StoreSpecification.class, 10);
     }
 
     @Test
     @Tag("system")
-    void aStoreThatNothingGuardsIsFoundOut() {
+    void unsynchronizedStoreIsDetected() {
         assertThatThrownBy(
                         () -> ConcurrencyCheck.modelCheck(UnguardedStoreSubject.class, StoreSpecification.class, 100))
                 .isInstanceOf(LincheckAssertionError.class);

@@ -24,29 +24,29 @@ public class StoreSpecification {
             queue.remove(ticket);
             owners.put(resource, ticket);
             bases.put(resource, ++lastBase);
-            return StoreAnswers.granted(lastBase, !queue.isEmpty());
+            return StoreResponses.granted(lastBase, !queue.isEmpty());
         }
         if (!free && owner == ticket) {
-            return StoreAnswers.granted(bases.get(resource), !queue.isEmpty());
+            return StoreResponses.granted(bases.get(resource), !queue.isEmpty());
         }
         queue.add(ticket);
-        return StoreAnswers.busy(free ? null : owner);
+        return StoreResponses.busy(free ? null : owner);
     }
 
     public String renew(int ticket, int resource) {
         Integer owner = owners.get(resource);
         return owner != null && owner == ticket
-                ? StoreAnswers.renewed(!queue(resource).isEmpty())
-                : StoreAnswers.NOT_HELD;
+                ? StoreResponses.renewed(!queue(resource).isEmpty())
+                : StoreResponses.NOT_HELD;
     }
 
     public String release(int ticket, int resource) {
         queue(resource).remove(ticket);
         owners.remove(resource, ticket);
-        return StoreAnswers.RELEASED;
+        return StoreResponses.RELEASED;
     }
 
     private TreeSet<Integer> queue(int resource) {
-        return queues.computeIfAbsent(resource, none -> new TreeSet<>());
+        return queues.computeIfAbsent(resource, key -> new TreeSet<>());
     }
 }

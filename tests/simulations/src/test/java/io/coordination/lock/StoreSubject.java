@@ -45,59 +45,59 @@ public class StoreSubject {
 
     @Operation
     public String acquire(@Param(name = "ticket") int ticket, @Param(name = "resource") int resource) {
-        Answer answer = new Answer();
-        store.acquire(request(ticket, resource), answer::acquire);
-        return answer.words;
+        ResponseRecorder response = new ResponseRecorder();
+        store.acquire(request(ticket, resource), response::acquire);
+        return response.text;
     }
 
     @Operation
     public String renew(@Param(name = "ticket") int ticket, @Param(name = "resource") int resource) {
-        Answer answer = new Answer();
-        store.renew(request(ticket, resource), answer::renew);
-        return answer.words;
+        ResponseRecorder response = new ResponseRecorder();
+        store.renew(request(ticket, resource), response::renew);
+        return response.text;
     }
 
     @Operation
     public String release(@Param(name = "ticket") int ticket, @Param(name = "resource") int resource) {
-        Answer answer = new Answer();
-        store.release(RESOURCES.get(resource), TICKETS.get(ticket), answer::release);
-        return answer.words;
+        ResponseRecorder response = new ResponseRecorder();
+        store.release(RESOURCES.get(resource), TICKETS.get(ticket), response::release);
+        return response.text;
     }
 
     private static LeaseRequest request(int ticket, int resource) {
-        Ticket whose = TICKETS.get(ticket);
-        return new LeaseRequest(RESOURCES.get(resource), whose, LEASE, new Holder(whose.owner(), "" + ticket), NOW);
+        Ticket owner = TICKETS.get(ticket);
+        return new LeaseRequest(RESOURCES.get(resource), owner, LEASE, new Holder(owner.owner(), "" + ticket), NOW);
     }
 
-    /** Records the response in the format of {@link StoreAnswers}. The store responds synchronously. */
-    private static final class Answer {
+    /** Records the response in the format of {@link StoreResponses}. The store responds synchronously. */
+    private static final class ResponseRecorder {
 
-        private String words = "no response";
+        private String text = "no response";
 
-        void acquire(AcquireAnswer answer) {
-            if (answer instanceof AcquireAnswer.Granted granted) {
-                words = StoreAnswers.granted(granted.tokenBase(), granted.othersMayWait());
-            } else if (answer instanceof AcquireAnswer.Busy busy) {
+        void acquire(AcquireAnswer response) {
+            if (response instanceof AcquireAnswer.Granted granted) {
+                text = StoreResponses.granted(granted.tokenBase(), granted.othersMayWait());
+            } else if (response instanceof AcquireAnswer.Busy busy) {
                 String holder = busy.holder();
-                words = StoreAnswers.busy(holder == null ? null : whose(holder));
+                text = StoreResponses.busy(holder == null ? null : owner(holder));
             } else {
-                words = answer.toString();
+                text = response.toString();
             }
         }
 
-        void renew(RenewAnswer answer) {
-            if (answer instanceof RenewAnswer.Renewed renewed) {
-                words = StoreAnswers.renewed(renewed.othersMayWait());
+        void renew(RenewAnswer response) {
+            if (response instanceof RenewAnswer.Renewed renewed) {
+                text = StoreResponses.renewed(renewed.othersMayWait());
             } else {
-                words = answer instanceof RenewAnswer.NotHeld ? StoreAnswers.NOT_HELD : answer.toString();
+                text = response instanceof RenewAnswer.NotHeld ? StoreResponses.NOT_HELD : response.toString();
             }
         }
 
-        void release(ReleaseAnswer answer) {
-            words = answer instanceof ReleaseAnswer.Released ? StoreAnswers.RELEASED : answer.toString();
+        void release(ReleaseAnswer response) {
+            text = response instanceof ReleaseAnswer.Released ? StoreResponses.RELEASED : response.toString();
         }
 
-        private static int whose(String holder) {
+        private static int owner(String holder) {
             for (int i = 0; i < TICKETS.size(); i++) {
                 if (holder.startsWith(TICKETS.get(i).owner().toString())) {
                     return i;

@@ -15,45 +15,45 @@ import org.junit.jupiter.api.Test;
 /** Tests how a stripe retains idle resources and manages their timers. */
 class StripeTests {
 
-    private static final ProcessId ME = new ProcessId("me", 1);
-    private static final Holder HOLDER = new Holder(ME, "thread");
+    private static final ProcessId SELF = new ProcessId("me", 1);
+    private static final Holder HOLDER = new Holder(SELF, "thread");
     private static final LockOptions OPTIONS = LockOptions.defaults();
 
     private final VirtualTime time = new VirtualTime();
-    private final Census census = new Census(1_000, 1_000);
+    private final LockCounters counters = new LockCounters(1_000, 1_000);
     private final EffectRunner runner =
-            new EffectRunner(new LocalLeaseStore(time), List.of(), census, resource -> this.stripe, time);
+            new EffectRunner(new LocalLeaseStore(time), List.of(), counters, resource -> this.stripe, time);
     private final Alarm alarm = new Alarm(time, () -> this.stripe.tick());
     private final Stripe stripe =
-            new Stripe(time, new Tickets(ME, new HybridClock()), null, runner::run, alarm, census);
+            new Stripe(time, new Tickets(SELF, new HybridClock()), null, runner::run, alarm, counters);
 
     @Test
-    void onlyTheLastFewIdleResourcesAreKept() {
+    void onlyRecentIdleResourcesAreRetained() {
         for (int i = 0; i < 1_000; i++) {
             release(acquire(seat(i)));
         }
 
-        assertThat(kept()).hasSize(Stripe.MOST_LINGERING).contains(seat(999)).doesNotContain(seat(0));
-        assertThat(stripe.timers.size()).isLessThanOrEqualTo(Stripe.MOST_LINGERING);
-        assertThat(census.whenIdle()).as("no resource is in use").isCompleted();
+        assertThat(retainedResources()).hasSize(Stripe.MAX_LINGERING).contains(seat(999)).doesNotContain(seat(0));
+        assertThat(stripe.timers.size()).isLessThanOrEqualTo(Stripe.MAX_LINGERING);
+        assertThat(counters.whenIdle()).as("no resource is in use").isCompleted();
     }
 
     @Test
-    void aResourceThatIsHeldAgainIsNotDroppedWithTheIdleOnes() {
+    void reacquiredResourceIsNotEvicted() {
         release(acquire(seat(0)));
         Grant held = acquire(seat(0));
         for (int i = 1; i <= 1_000; i++) {
             release(acquire(seat(i)));
         }
 
-        assertThat(kept()).hasSize(Stripe.MOST_LINGERING + 1).contains(seat(0));
+        assertThat(retainedResources()).hasSize(Stripe.MAX_LINGERING + 1).contains(seat(0));
         release(held);
         assertThat(held.state()).isEqualTo(LeaseState.RELEASED);
-        assertThat(kept()).hasSize(Stripe.MOST_LINGERING).contains(seat(0));
+        assertThat(retainedResources()).hasSize(Stripe.MAX_LINGERING).contains(seat(0));
     }
 
     @Test
-    void aHeldResourceOfTheIdleOnesIsStillRenewed() {
+    void reacquiredResourceIsStillRenewed() {
         release(acquire(seat(0)));
         Grant held = acquire(seat(0));
 
@@ -63,10 +63,10 @@ class StripeTests {
     }
 
     @Test
-    void aWaitThatEndsBeforeTheStandingTimerEndsInTime() {
+    void waitEndingBeforeExistingTimerTimesOutOnTime() {
         Grant held = acquire(seat(0));
-        LockOptions impatient = OPTIONS.withWaitAtMost(Duration.ofSeconds(1));
-        Waiter waiter = stripe.step(seat(0), (lock, now) -> lock.want(impatient, HOLDER, now));
+        LockOptions shortWait = OPTIONS.withWaitAtMost(Duration.ofSeconds(1));
+        Waiter waiter = stripe.step(seat(0), (lock, now) -> lock.acquire(shortWait, HOLDER, now));
         assertThat(stripe.timers.size())
                 .as("the earlier timer replaces the later timer")
                 .isEqualTo(1);
@@ -78,7 +78,7 @@ class StripeTests {
     }
 
     @Test
-    void idleResourcesWantNoTimer() {
+    void idleResourcesHaveNoTimer() {
         for (int i = 0; i < 100; i++) {
             release(acquire(seat(i)));
         }
@@ -87,18 +87,18 @@ class StripeTests {
 
         assertThat(time.scheduled()).isZero();
         assertThat(stripe.timers.size()).isZero();
-        assertThat(kept()).hasSize(Stripe.MOST_LINGERING);
+        assertThat(retainedResources()).hasSize(Stripe.MAX_LINGERING);
     }
 
     @Test
-    void theEndOfAnEarlierWaitIsForgottenWithTheWaiter() {
-        LockOptions impatient = OPTIONS.withWaitAtMost(Duration.ofSeconds(1));
+    void deadlineOfEarlierWaiterIsDiscarded() {
+        LockOptions shortWait = OPTIONS.withWaitAtMost(Duration.ofSeconds(1));
         Grant first = acquire(seat(0));
-        Waiter second = stripe.step(seat(0), (lock, now) -> lock.want(impatient, HOLDER, now));
+        Waiter second = stripe.step(seat(0), (lock, now) -> lock.acquire(shortWait, HOLDER, now));
         release(first);
         release((Grant) second.join());
         Grant third = acquire(seat(0));
-        stripe.step(seat(0), (lock, now) -> lock.want(OPTIONS, HOLDER, now));
+        stripe.step(seat(0), (lock, now) -> lock.acquire(OPTIONS, HOLDER, now));
 
         List<Long> due = new ArrayList<>();
         stripe.forEach((resource, lock) -> due.add(lock.due() - time.now().nanos()));
@@ -111,26 +111,26 @@ class StripeTests {
     }
 
     @Test
-    void resourcesAreSeenToWhenTheyAreDueInWhateverOrderTheyCame() {
+    void timersFireWhenDueRegardlessOfInsertionOrder() {
         LockOptions unrenewed = OPTIONS.withRenew(false);
-        Grant lasting = acquire(seat(0), unrenewed.withLease(Duration.ofSeconds(60)));
-        Grant brief = acquire(seat(1), unrenewed.withLease(Duration.ofSeconds(10)));
-        Grant asBrief = acquire(seat(2), unrenewed.withLease(Duration.ofSeconds(10)));
+        Grant longLease = acquire(seat(0), unrenewed.withLease(Duration.ofSeconds(60)));
+        Grant shortLease = acquire(seat(1), unrenewed.withLease(Duration.ofSeconds(10)));
+        Grant otherShortLease = acquire(seat(2), unrenewed.withLease(Duration.ofSeconds(10)));
 
         time.advance(Duration.ofSeconds(10));
 
-        assertThat(brief.state()).isEqualTo(LeaseState.LOST);
-        assertThat(asBrief.state()).as("due at the same moment").isEqualTo(LeaseState.LOST);
-        assertThat(lasting.state()).isEqualTo(LeaseState.HELD);
+        assertThat(shortLease.state()).isEqualTo(LeaseState.LOST);
+        assertThat(otherShortLease.state()).as("due at the same moment").isEqualTo(LeaseState.LOST);
+        assertThat(longLease.state()).isEqualTo(LeaseState.HELD);
     }
 
     @Test
-    void anEarlierTimerTakesThePlaceOfTheLater() {
+    void earlierTimerReplacesLaterTimer() {
         for (int seconds : List.of(60, 10, 20)) {
             acquire(seat(seconds), OPTIONS.withRenew(false).withLease(Duration.ofSeconds(seconds)));
         }
-        LockOptions impatient = OPTIONS.withWaitAtMost(Duration.ofSeconds(1));
-        Waiter waiter = stripe.step(seat(60), (lock, now) -> lock.want(impatient, HOLDER, now));
+        LockOptions shortWait = OPTIONS.withWaitAtMost(Duration.ofSeconds(1));
+        Waiter waiter = stripe.step(seat(60), (lock, now) -> lock.acquire(shortWait, HOLDER, now));
         assertThat(stripe.timers.size()).isEqualTo(3);
 
         time.advance(Duration.ofSeconds(1));
@@ -140,12 +140,12 @@ class StripeTests {
     }
 
     @Test
-    void othersMayStepAfterEveryCall() {
+    void stripeLockIsReleasedAfterEveryCall() {
         release(acquire(seat(0)));
         stripe.shutDown();
         assertThat(stripe.timers.size()).isLessThanOrEqualTo(1);
 
-        assertThat(CompletableFuture.supplyAsync(this::kept))
+        assertThat(CompletableFuture.supplyAsync(this::retainedResources))
                 .succeedsWithin(Duration.ofSeconds(30))
                 .isEqualTo(List.of(seat(0)));
     }
@@ -155,8 +155,8 @@ class StripeTests {
     }
 
     private Grant acquire(Resource resource, LockOptions options) {
-        assertThat(census.admit()).isNull();
-        Waiter waiter = stripe.step(resource, (lock, now) -> lock.want(options, HOLDER, now));
+        assertThat(counters.admit()).isNull();
+        Waiter waiter = stripe.step(resource, (lock, now) -> lock.acquire(options, HOLDER, now));
         return (Grant) waiter.join();
     }
 
@@ -164,7 +164,7 @@ class StripeTests {
         stripe.stepIfPresent(grant.waiter.resource, (lock, now) -> lock.released(grant, now));
     }
 
-    private List<Resource> kept() {
+    private List<Resource> retainedResources() {
         List<Resource> resources = new ArrayList<>();
         stripe.forEach((resource, lock) -> resources.add(resource));
         return resources;

@@ -37,7 +37,7 @@ class StripedLockManagerTests {
     private final DistributedLockManager locks = builder("here").store(faulty).build();
 
     @Test
-    void theStatusSaysWhoHoldsSinceWhenAndForHowLongYet() throws InterruptedException {
+    void statusReportsHolderAndTimes() throws InterruptedException {
         Instant since = wallClock();
         Lease lease = locks.acquire(SEAT, OPTIONS);
         time.advance(Duration.ofMillis(500));
@@ -54,17 +54,17 @@ class StripedLockManagerTests {
                         0,
                         null));
 
-        DistributedLockManager there = builder("there").store(faulty).build();
-        CompletableFuture<Lease> waiting = there.acquireAsync(SEAT, OPTIONS);
+        DistributedLockManager otherManager = builder("there").store(faulty).build();
+        CompletableFuture<Lease> waiting = otherManager.acquireAsync(SEAT, OPTIONS);
         assertThat(waiting).isNotDone();
-        assertThat(there.locks())
+        assertThat(otherManager.locks())
                 .containsExactly(new LockStatus(SEAT, null, 1, lease.holder().toString()));
-        assertThat(there.status(SEAT)).contains(there.locks().get(0));
-        assertThat(there.status(Resource.named("other"))).isEmpty();
+        assertThat(otherManager.status(SEAT)).contains(otherManager.locks().get(0));
+        assertThat(otherManager.status(Resource.named("other"))).isEmpty();
     }
 
     @Test
-    void aLeaseSaysWhatItIsInWords() throws InterruptedException {
+    void leaseHasDescriptiveToString() throws InterruptedException {
         Lease lease = locks.acquire(SEAT, UNRENEWED);
         Holder holder = lease.holder();
         assertThat(holder)
@@ -79,7 +79,7 @@ class StripedLockManagerTests {
     }
 
     @Test
-    void theTimeThatRemainsIsZeroForALeaseThatIsOver() throws InterruptedException {
+    void remainingTimeIsZeroAfterLeaseEnds() throws InterruptedException {
         Lease closed = locks.acquire(SEAT, OPTIONS);
         closed.close();
         assertThat(closed.remaining()).isZero();
@@ -94,7 +94,7 @@ class StripedLockManagerTests {
     }
 
     @Test
-    void whoTriesOnceIsToldAtOnceThatTheStoreThrows() {
+    void singleAttemptFailsImmediatelyIfStoreThrows() {
         faulty.onAcquire(Fault.THROWS);
         CompletableFuture<Lease> attempt = locks.acquireAsync(SEAT, ONCE);
         assertThat(refusalOf(attempt)).satisfies(refused -> {
@@ -104,7 +104,7 @@ class StripedLockManagerTests {
     }
 
     @Test
-    void aRefusalSaysHowLongWasWaited() throws InterruptedException {
+    void refusalReportsWaitTime() throws InterruptedException {
         locks.acquire(SEAT, OPTIONS);
         CompletableFuture<Lease> waiting = locks.acquireAsync(SEAT, OPTIONS.withWaitAtMost(Duration.ofSeconds(1)));
         time.advance(Duration.ofSeconds(1));
@@ -112,7 +112,7 @@ class StripedLockManagerTests {
     }
 
     @Test
-    void whoWasSentAwayOrLeftTakesNoPlace() throws InterruptedException {
+    void refusedAndCanceledWaitersFreeTheirSlots() throws InterruptedException {
         DistributedLockManager small = builder("small").maximumWaiting(1).build();
         small.acquire(SEAT, OPTIONS);
         for (int i = 0; i < 3; i++) {
@@ -125,34 +125,34 @@ class StripedLockManagerTests {
     }
 
     @Test
-    void whoWasLetInJustBeforeAShutdownIsSentAway() throws InterruptedException {
-        AtomicReference<Runnable> onNextLookAtTheClock = new AtomicReference<>(() -> {});
+    void waiterAdmittedJustBeforeShutdownIsRefused() throws InterruptedException {
+        AtomicReference<Runnable> onNextClockRead = new AtomicReference<>(() -> {});
         TimeSource clock = () -> {
-            onNextLookAtTheClock.getAndSet(() -> {}).run();
+            onNextClockRead.getAndSet(() -> {}).run();
             return time.now();
         };
         DistributedLockManager manager = builder("closing").timeSource(clock).build();
         manager.acquire(SEAT, OPTIONS);
         AtomicReference<CompletableFuture<Lease>> attempt = new AtomicReference<>();
-        Thread late = new Thread(() -> attempt.set(manager.acquireAsync(SEAT, OPTIONS)));
-        onNextLookAtTheClock.set(() -> {
+        Thread lateThread = new Thread(() -> attempt.set(manager.acquireAsync(SEAT, OPTIONS)));
+        onNextClockRead.set(() -> {
             // This thread holds the stripe's lock, so the other thread is admitted and then blocks until the shutdown
             // has processed the stripe.
-            late.start();
-            while (late.isAlive() && late.getState() != Thread.State.WAITING) {
+            lateThread.start();
+            while (lateThread.isAlive() && lateThread.getState() != Thread.State.WAITING) {
                 Thread.onSpinWait();
             }
             assertThat(manager.shutDown()).isNotDone();
         });
 
         assertThat(manager.locks()).hasSize(1);
-        late.join();
+        lateThread.join();
 
         assertThat(refusalOf(attempt.get()).reason()).isEqualTo(LockNotAcquiredException.Reason.SHUT_DOWN);
     }
 
     @Test
-    void aFutureThatItsCallerHasCompletedGivesTheLeaseBack() throws InterruptedException {
+    void futureCompletedByCallerReleasesTheLease() throws InterruptedException {
         Lease held = locks.acquire(SEAT, OPTIONS);
         CompletableFuture<Lease> waiting = locks.acquireAsync(SEAT, OPTIONS);
         waiting.completeExceptionally(new TimeoutException("the caller's own timeout"));
@@ -162,7 +162,7 @@ class StripedLockManagerTests {
     }
 
     @Test
-    void aLostLeaseFailsAnAsynchronousCallButNeverHidesItsOwnException() {
+    void lostLeaseFailsAsyncCallWithoutHidingItsException() {
         CompletableFuture<String> work = new CompletableFuture<>();
         CompletableFuture<String> result = locks.callAsync(SEAT, UNRENEWED, lease -> work);
         CompletableFuture<String> failing = new CompletableFuture<>();
@@ -177,11 +177,11 @@ class StripedLockManagerTests {
                 .cause()
                 .hasMessage("own")
                 .satisfies(
-                        own -> assertThat(own.getSuppressed()).singleElement().isInstanceOf(LeaseLostException.class));
+                        failure -> assertThat(failure.getSuppressed()).singleElement().isInstanceOf(LeaseLostException.class));
     }
 
     @Test
-    void onlyAnAsynchronousCallThatStillRunsIsCancelled() {
+    void onlyRunningAsyncCallCanBeCanceled() {
         CompletableFuture<String> running = locks.callAsync(SEAT, OPTIONS, lease -> new CompletableFuture<>());
         assertThat(running.cancel(true)).isTrue();
         CompletableFuture<String> done =
@@ -191,13 +191,13 @@ class StripedLockManagerTests {
     }
 
     @Test
-    void aCallReturnsWhatItsBodyReturns() throws InterruptedException {
+    void callReturnsResultOfBody() throws InterruptedException {
         String result = locks.call(SEAT, OPTIONS, lease -> "sold");
         assertThat(result).isEqualTo("sold");
     }
 
     @Test
-    void aLostLeaseIsNotEntered() throws InterruptedException {
+    void lostLeaseCannotBeEntered() throws InterruptedException {
         Lease lease = locks.acquire(SEAT, UNRENEWED);
         time.advance(LEASE);
         assertThatExceptionOfType(LeaseLostException.class).isThrownBy(lease::enter);
@@ -205,7 +205,7 @@ class StripedLockManagerTests {
     }
 
     @Test
-    void framesMayBeClosedInAnyOrder() throws InterruptedException {
+    void framesCanBeClosedInAnyOrder() throws InterruptedException {
         Resource middle = Resource.named("middle");
         Lease inner = locks.acquire(Resource.named("inner"), OPTIONS);
         LeaseFrame outerFrame = locks.acquire(SEAT, OPTIONS).enter();
@@ -223,9 +223,9 @@ class StripedLockManagerTests {
     }
 
     @Test
-    void framesThatInterruptLeaveNoListenerBehind() throws InterruptedException {
+    void interruptingFramesRemoveTheirListeners() throws InterruptedException {
         Lease lease = locks.acquire(SEAT, OPTIONS.withOnLost(OnLost.INTERRUPT));
-        for (int i = 0; i <= LossListeners.MOST; i++) {
+        for (int i = 0; i <= LossListeners.MAX_LISTENERS; i++) {
             lease.enter().close();
         }
         lease.onLost(loss -> {});
@@ -233,16 +233,16 @@ class StripedLockManagerTests {
     }
 
     @Test
-    void aStoreThatGivesHintsIsListenedTo() throws InterruptedException {
-        DistributedLockManager there = builder("there").store(store).build();
+    void managerSubscribesToWakeUpsOfTheStore() throws InterruptedException {
+        DistributedLockManager otherManager = builder("there").store(store).build();
         Lease held = locks.acquire(SEAT, OPTIONS);
-        CompletableFuture<Lease> waiting = there.acquireAsync(SEAT, OPTIONS);
+        CompletableFuture<Lease> waiting = otherManager.acquireAsync(SEAT, OPTIONS);
         held.close();
         assertThat(waiting).as("without time passing").isCompleted();
     }
 
     @Test
-    void hintsThatAreGivenTakeThePlaceOfTheStoresAndEndWithTheManagerButTheTimerStays() {
+    void closeUnsubscribesWakeUpsButKeepsCustomScheduler() {
         AtomicInteger subscriptions = new AtomicInteger();
         AtomicInteger closedTimers = new AtomicInteger();
         Scheduler timer = new Scheduler() {
@@ -273,7 +273,7 @@ class StripedLockManagerTests {
     }
 
     @Test
-    void theBuilderTakesDefaultsAndRefusesLimitsThatLetNobodyIn() {
+    void builderAppliesDefaultsAndRejectsZeroLimits() {
         LockManagerBuilder builder = builder("built");
         assertThat(builder.defaultOptions(OPTIONS).build().optionsFor(SEAT)).isEqualTo(OPTIONS);
         assertThatIllegalArgumentException()

@@ -26,25 +26,25 @@ class ThreadedLeaseStoreTests {
 
     private final VirtualTime time = new VirtualTime();
     private final BlockingQueue<Arrival> arrivals = new LinkedBlockingQueue<>();
-    private final BlockingQueue<Object> answers = new LinkedBlockingQueue<>();
+    private final BlockingQueue<Object> responses = new LinkedBlockingQueue<>();
 
     /** A call to the store, with a pending response for each key. */
-    private record Arrival(String kind, List<String> keys, List<CompletableFuture<Boolean>> answers) {
+    private record Arrival(String kind, List<String> keys, List<CompletableFuture<Boolean>> responses) {
 
         void succeed() {
-            answers.forEach(answer -> answer.complete(true));
+            responses.forEach(response -> response.complete(true));
         }
     }
 
     @Test
-    void requestsThatArriveDuringCallsGoOutTogether() throws InterruptedException {
-        ThreadedLeaseStore store = threaded(new Batching(false));
-        store.acquire(request("1"), answers::add);
+    void requestsArrivingDuringCallsAreBatched() throws InterruptedException {
+        ThreadedLeaseStore store = threaded(new BatchingStore(false));
+        store.acquire(request("1"), responses::add);
         Arrival first = arrivals.take();
-        store.acquire(request("2"), answers::add);
+        store.acquire(request("2"), responses::add);
         arrivals.take();
 
-        Stream.of("3", "4", "5").forEach(key -> store.acquire(request(key), answers::add));
+        Stream.of("3", "4", "5").forEach(key -> store.acquire(request(key), responses::add));
         first.succeed();
 
         assertThat(first.keys).containsExactly("1");
@@ -53,48 +53,48 @@ class ThreadedLeaseStoreTests {
     }
 
     @Test
-    void aStoreWithoutBatchesGetsFourCallsAndARenewalAtOnce() throws InterruptedException {
-        ThreadedLeaseStore store = threaded(new OneAtATime());
-        IntStream.range(0, 6).forEach(key -> store.acquire(request("" + key), answers::add));
+    void unbatchedStoreRunsFourCallsAndOneRenewalAtATime() throws InterruptedException {
+        ThreadedLeaseStore store = threaded(new UnbatchedStore());
+        IntStream.range(0, 6).forEach(key -> store.acquire(request("" + key), responses::add));
         for (int i = 0; i < 4; i++) {
             assertThat(arrivals.take().keys).hasSize(1);
         }
 
-        store.renew(request("held"), answers::add);
+        store.renew(request("held"), responses::add);
 
         assertThat(arrivals.take().kind).isEqualTo("renew");
     }
 
     @Test
-    void aReleaseAndTheNextAcquisitionShareACall() throws InterruptedException {
-        ThreadedLeaseStore store = threaded(new OneAtATime() {
+    void releaseAndNextAcquisitionShareOneCall() throws InterruptedException {
+        ThreadedLeaseStore store = threaded(new UnbatchedStore() {
             @Override
             public AcquireAnswer.Granted reacquire(Ticket released, LeaseRequest request) {
                 return new AcquireAnswer.Granted(2, request.sentAt(), false);
             }
         });
         LeaseRequest request = request("1");
-        store.acquire(request, answer -> {});
+        store.acquire(request, response -> {});
         Arrival first = arrivals.take();
 
-        store.release(request.resource(), request.ticket(), answers::add);
-        store.acquire(request, answers::add);
+        store.release(request.resource(), request.ticket(), responses::add);
+        store.acquire(request, responses::add);
         first.succeed();
 
-        assertThat(answers.take()).isInstanceOf(ReleaseAnswer.Released.class);
-        assertThat(answers.take()).isEqualTo(new AcquireAnswer.Granted(2, request.sentAt(), false));
+        assertThat(responses.take()).isInstanceOf(ReleaseAnswer.Released.class);
+        assertThat(responses.take()).isEqualTo(new AcquireAnswer.Granted(2, request.sentAt(), false));
         store.close();
         assertThat(arrivals).isEmpty();
     }
 
     @Test
-    void overloadRefusesNewLocksAndKeepsHeldOnes() throws InterruptedException {
-        ThreadedLeaseStore store = threaded(new OneAtATime());
-        IntStream.range(0, 20).forEach(key -> store.renew(request("held" + key), answer -> {}));
+    void overloadRefusesNewLocksAndKeepsHeldLocks() throws InterruptedException {
+        ThreadedLeaseStore store = threaded(new UnbatchedStore());
+        IntStream.range(0, 20).forEach(key -> store.renew(request("held" + key), response -> {}));
         Arrival first = arrivals.take();
         time.advance(LEASE.dividedBy(12));
 
-        store.acquire(request("new"), answers::add);
+        store.acquire(request("new"), responses::add);
         for (int i = 0; i < 4; i++) {
             assertThat(arrivals.take().kind).isEqualTo("renew");
         }
@@ -102,7 +102,7 @@ class ThreadedLeaseStoreTests {
         assertThat(arrivals.take().kind).isEqualTo("renew");
         time.advance(TIMEOUT);
 
-        assertThat(answers.take())
+        assertThat(responses.take())
                 .isInstanceOfSatisfying(
                         AcquireAnswer.Unknown.class,
                         unknown ->
@@ -110,33 +110,33 @@ class ThreadedLeaseStoreTests {
     }
 
     @Test
-    void aRenewalThatSucceedsAfterItsTimeoutIsTold() throws InterruptedException {
-        ThreadedLeaseStore store = threaded(new OneAtATime());
-        store.renew(request("held"), answers::add);
+    void renewalThatSucceedsAfterTimeoutIsReported() throws InterruptedException {
+        ThreadedLeaseStore store = threaded(new UnbatchedStore());
+        store.renew(request("held"), responses::add);
         Arrival renewal = arrivals.take();
 
         time.advance(TIMEOUT);
         renewal.succeed();
 
-        assertThat(answers.take()).isInstanceOf(RenewAnswer.Unknown.class);
-        assertThat(answers.take()).isInstanceOf(RenewAnswer.Renewed.class);
+        assertThat(responses.take()).isInstanceOf(RenewAnswer.Unknown.class);
+        assertThat(responses.take()).isInstanceOf(RenewAnswer.Renewed.class);
         assertThat(store.counts().timeouts()).isOne();
     }
 
     @Test
-    void aSlowServerDelaysTheRestOfItsBatchOnlyBriefly() throws InterruptedException {
-        ThreadedLeaseStore store = threaded(new Batching(true));
-        store.renew(request("first"), answer -> {});
-        Stream.of("slow", "quick").forEach(key -> store.renew(request(key), answer -> answers.add(key)));
+    void slowServerDelaysRestOfBatchOnlyBriefly() throws InterruptedException {
+        ThreadedLeaseStore store = threaded(new BatchingStore(true));
+        store.renew(request("first"), response -> {});
+        Stream.of("slow", "quick").forEach(key -> store.renew(request(key), response -> responses.add(key)));
         arrivals.take().succeed();
-        Arrival both = arrivals.take();
+        Arrival batch = arrivals.take();
 
-        both.answers.get(both.keys.indexOf("quick")).complete(true);
+        batch.responses.get(batch.keys.indexOf("quick")).complete(true);
         time.advance(Duration.ofMillis(250));
-        assertThat(answers).containsExactly("quick");
+        assertThat(responses).containsExactly("quick");
 
-        both.succeed();
-        assertThat(answers).containsExactly("quick", "slow");
+        batch.succeed();
+        assertThat(responses).containsExactly("quick", "slow");
     }
 
     private ThreadedLeaseStore threaded(BlockingLeaseStore store) {
@@ -153,13 +153,13 @@ class ThreadedLeaseStoreTests {
     }
 
     private <A> List<CompletableFuture<A>> arrive(
-            String kind, List<LeaseRequest> requests, Function<LeaseRequest, A> answer) {
+            String kind, List<LeaseRequest> requests, Function<LeaseRequest, A> response) {
         List<CompletableFuture<Boolean>> signals =
-                requests.stream().map(each -> new CompletableFuture<Boolean>()).toList();
+                requests.stream().map(item -> new CompletableFuture<Boolean>()).toList();
         arrivals.add(new Arrival(
-                kind, requests.stream().map(each -> each.resource().key()).toList(), signals));
+                kind, requests.stream().map(item -> item.resource().key()).toList(), signals));
         return IntStream.range(0, requests.size())
-                .mapToObj(i -> signals.get(i).thenApply(done -> answer.apply(requests.get(i))))
+                .mapToObj(i -> signals.get(i).thenApply(done -> response.apply(requests.get(i))))
                 .toList();
     }
 
@@ -171,7 +171,7 @@ class ThreadedLeaseStoreTests {
         return new RenewAnswer.Renewed(request.sentAt(), false);
     }
 
-    private class OneAtATime implements BlockingLeaseStore {
+    private class UnbatchedStore implements BlockingLeaseStore {
 
         @Override
         public AcquireAnswer acquire(LeaseRequest request) {
@@ -191,11 +191,11 @@ class ThreadedLeaseStoreTests {
         public void release(Resource resource, Ticket ticket) {}
     }
 
-    private final class Batching extends OneAtATime implements LeaseBatches {
+    private final class BatchingStore extends UnbatchedStore implements LeaseBatches {
 
         private final boolean isAsynchronous;
 
-        Batching(boolean isAsynchronous) {
+        BatchingStore(boolean isAsynchronous) {
             this.isAsynchronous = isAsynchronous;
         }
 
@@ -211,12 +211,12 @@ class ThreadedLeaseStoreTests {
 
         @Override
         public List<CompletableFuture<AcquireAnswer>> acquire(List<LeaseRequest> requests) {
-            return awaited(arrive("acquire", requests, ThreadedLeaseStoreTests::granted));
+            return awaitUnlessAsync(arrive("acquire", requests, ThreadedLeaseStoreTests::granted));
         }
 
         @Override
         public List<CompletableFuture<RenewAnswer>> renew(List<LeaseRequest> requests) {
-            return awaited(arrive("renew", requests, ThreadedLeaseStoreTests::renewed));
+            return awaitUnlessAsync(arrive("renew", requests, ThreadedLeaseStoreTests::renewed));
         }
 
         @Override
@@ -225,7 +225,7 @@ class ThreadedLeaseStoreTests {
                     releases.size(), CompletableFuture.completedFuture(new ReleaseAnswer.Released()));
         }
 
-        private <A> List<CompletableFuture<A>> awaited(List<CompletableFuture<A>> futures) {
+        private <A> List<CompletableFuture<A>> awaitUnlessAsync(List<CompletableFuture<A>> futures) {
             if (!isAsynchronous) {
                 futures.forEach(CompletableFuture::join);
             }

@@ -34,13 +34,13 @@ public class TryAcquireSubject {
     public boolean tryAcquire(@Param(name = "resource") int resource, @Param(gen = ThreadIdGen.class) int thread)
             throws InterruptedException {
         Optional<Lease> lease = locks.tryAcquire(RESOURCES.get(resource), ManualWorld.ONCE);
-        lease.ifPresent(got -> {
-            long token = got.token().value();
+        lease.ifPresent(acquired -> {
+            long token = acquired.token().value();
             if (token <= lastToken[resource]) {
                 throw new IllegalStateException("token " + token + " after " + lastToken[resource]);
             }
             lastToken[resource] = token;
-            held.get(RESOURCES.size() * thread + resource).add(got);
+            held.get(RESOURCES.size() * thread + resource).add(acquired);
         });
         return lease.isPresent();
     }

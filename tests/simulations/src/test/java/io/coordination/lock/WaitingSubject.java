@@ -43,7 +43,7 @@ public class WaitingSubject {
     @Operation
     public int countUp(@Param(name = "manager") int manager) throws InterruptedException {
         try (Lease lease = managers.get(manager).acquire(SEAT, ManualWorld.WAITING)) {
-            return countUnder(lease);
+            return incrementUnderLease(lease);
         }
     }
 
@@ -51,7 +51,7 @@ public class WaitingSubject {
     public int countUpLater(@Param(name = "manager") int manager) {
         try (Lease lease =
                 managers.get(manager).acquireAsync(SEAT, ManualWorld.WAITING).join()) {
-            return countUnder(lease);
+            return incrementUnderLease(lease);
         }
     }
 
@@ -59,8 +59,8 @@ public class WaitingSubject {
     public void tryOnce(@Param(name = "manager") int manager) throws InterruptedException {
         Optional<Lease> lease = managers.get(manager).tryAcquire(SEAT, ManualWorld.ONCE);
         if (lease.isPresent()) {
-            try (Lease got = lease.get()) {
-                checkToken(got);
+            try (Lease acquired = lease.get()) {
+                checkToken(acquired);
             }
         }
     }
@@ -74,7 +74,7 @@ public class WaitingSubject {
     }
 
     @Validate
-    public void nothingIsLeft() {
+    public void noLocksRemain() {
         for (DistributedLockManager manager : managers) {
             if (!manager.locks().isEmpty()) {
                 throw new IllegalStateException("left: " + manager.locks());
@@ -82,7 +82,7 @@ public class WaitingSubject {
         }
     }
 
-    private int countUnder(Lease lease) {
+    private int incrementUnderLease(Lease lease) {
         checkToken(lease);
         int read = count;
         Thread.yield();

@@ -27,8 +27,8 @@ final class Walk {
 
         private static final long serialVersionUID = 1L;
 
-        Violation(String what, @Nullable Object... who) {
-            super(String.format(what, who));
+        Violation(String text, @Nullable Object... arguments) {
+            super(String.format(text, arguments));
         }
     }
 
@@ -41,7 +41,7 @@ final class Walk {
     private final Random random;
     private final List<Member> processes = new ArrayList<>();
     private final List<Runnable> messages = new ArrayList<>();
-    private final Set<Grant> seenOver = new HashSet<>();
+    private final Set<Grant> endedGrants = new HashSet<>();
     private final @Nullable StringBuilder trace;
     private final Map<String, Integer> counts;
     private final HybridClock bases = new HybridClock();
@@ -79,20 +79,20 @@ final class Walk {
 
     private void event() {
         Member process = processes.get(random.nextInt(PROCESSES));
-        int dice = random.nextInt(100);
-        if (dice < 12) {
+        int roll = random.nextInt(100);
+        if (roll < 12) {
             process.want();
-        } else if (dice < 22) {
+        } else if (roll < 22) {
             process.releaseHeld();
-        } else if (dice < 26) {
+        } else if (roll < 26) {
             process.giveUpOne();
-        } else if (dice < 66) {
+        } else if (roll < 66) {
             deliver();
-        } else if (dice < 96) {
-            pass(1 + random.nextInt(8));
-        } else if (dice < 98) {
+        } else if (roll < 96) {
+            advance(1 + random.nextInt(8));
+        } else if (roll < 98) {
             process.wake();
-        } else if (dice < 99) {
+        } else if (roll < 99) {
             process.asleepUntil = tick + 30;
             log("%s sleeps", process);
         } else {
@@ -111,12 +111,12 @@ final class Walk {
                 deliver();
                 check();
             }
-            pass(1);
+            advance(1);
             check();
             if (i % 5 == 0) {
                 processes.forEach(Member::releaseHeld);
             }
-            if (i > 100 && messages.isEmpty() && processes.stream().allMatch(one -> one.lock.isIdle())) {
+            if (i > 100 && messages.isEmpty() && processes.stream().allMatch(member -> member.lock.isIdle())) {
                 break;
             }
         }
@@ -125,7 +125,7 @@ final class Walk {
             require(process.lock.isIdle(), "%s is not idle after healing", process);
             require(process.lock.due() == Long.MAX_VALUE, "%s still has a pending timer", process);
         }
-        pass(200);
+        advance(200);
         require(record.isEmpty(now()), "the store still has a record");
     }
 
@@ -143,7 +143,7 @@ final class Walk {
         message.run();
     }
 
-    private void pass(int ticks) {
+    private void advance(int ticks) {
         for (int i = 0; i < ticks; i++) {
             tick++;
             for (Member process : processes) {
@@ -151,7 +151,7 @@ final class Walk {
                     process.lock.tick(now());
                     process.drain();
                     require(
-                            process.waiting.stream().allMatch(waiter -> waiter.waitEnds() > now().nanos()),
+                            process.waiting.stream().allMatch(waiter -> waiter.deadline() > now().nanos()),
                             "%s keeps a waiter beyond the end of its wait",
                             process);
                 }
@@ -165,19 +165,19 @@ final class Walk {
         Member holder = null;
         for (Member process : processes) {
             if (process.held != null && !process.holds()) {
-                seenOver.add(process.held);
+                endedGrants.add(process.held);
             }
             if (process.holds()) {
-                require(!seenOver.contains(process.held), "a lease of %s was revived after its end", process);
+                require(!endedGrants.contains(process.held), "a lease of %s was revived after its end", process);
                 require(holder == null, "two holders: %s and %s", holder, process);
                 holder = process;
             }
         }
     }
 
-    private void require(boolean condition, String what, @Nullable Object... who) {
+    private void require(boolean condition, String text, @Nullable Object... arguments) {
         if (!condition) {
-            throw new Violation(what, who);
+            throw new Violation(text, arguments);
         }
     }
 
@@ -185,14 +185,14 @@ final class Walk {
         return new Moment(tick * TICK.toNanos(), 1_700_000_000_000_000L + tick * TICK.toNanos() / 1_000);
     }
 
-    private void log(String what, @Nullable Object... who) {
+    private void log(String text, @Nullable Object... arguments) {
         if (trace != null) {
-            trace.append(tick).append("  ").append(String.format(what, who)).append('\n');
+            trace.append(tick).append("  ").append(String.format(text, arguments)).append('\n');
         }
     }
 
-    private void count(String what) {
-        counts.merge(what, 1, Integer::sum);
+    private void count(String text) {
+        counts.merge(text, 1, Integer::sum);
     }
 
     private boolean isLost() {
@@ -214,7 +214,7 @@ final class Walk {
         Grant held;
 
         long asleepUntil;
-        int life;
+        int generation;
 
         Member(int number) {
             this.number = number;
@@ -228,7 +228,7 @@ final class Walk {
             lock = new ResourceLock(SEAT, new Tickets(id, new HybridClock()), hasFastPath ? this : null, effects);
             waiting.clear();
             held = null;
-            life++;
+            generation++;
         }
 
         @Override
@@ -244,7 +244,7 @@ final class Walk {
         }
 
         boolean holds() {
-            return held != null && !held.isOver() && !held.tenure.isOver(now());
+            return held != null && !held.hasEnded() && !held.tenure.isExpired(now());
         }
 
         void want() {
@@ -256,7 +256,7 @@ final class Walk {
                         .withMaximumHold(TICK.multipliedBy(60 + random.nextInt(100)))
                         .withMinimumHold(TICK.multipliedBy(hasMinimumHolds ? random.nextInt(3) * 30L : 0))
                         .withRenew(random.nextInt(4) > 0);
-                Waiter waiter = lock.want(options, holder, now());
+                Waiter waiter = lock.acquire(options, holder, now());
                 log("%s requests the lock with ticket %s, %s", this, waiter.ticket, options);
                 waiting.add(waiter);
                 count("wants");
@@ -288,12 +288,12 @@ final class Walk {
                 held = null;
                 lock.giveUp(grant.waiter, now());
                 drain();
-                require(grant.isOver(), "%s keeps a grant that was abandoned", this);
+                require(grant.hasEnded(), "%s keeps a grant that was abandoned", this);
             }
         }
 
         void wake() {
-            lock.woken(now());
+            lock.onWakeUp(now());
             drain();
         }
 
@@ -311,16 +311,16 @@ final class Walk {
 
         /** Delivers the request to the store later, and its response later still. Either may be lost. */
         private <A> void exchange(
-                String what,
+                String text,
                 Ticket ticket,
-                java.util.function.Supplier<A> atStore,
+                java.util.function.Supplier<A> storeCall,
                 A unknown,
                 java.util.function.Consumer<A> reply) {
-            int sender = life;
-            java.util.function.Consumer<A> ifAlive = answer -> messages.add(() -> {
-                if (life == sender) {
-                    log("%s receives the response to %s %s: %s", this, what, ticket, answer);
-                    reply.accept(answer);
+            int sender = generation;
+            java.util.function.Consumer<A> ifAlive = response -> messages.add(() -> {
+                if (generation == sender) {
+                    log("%s receives the response to %s %s: %s", this, text, ticket, response);
+                    reply.accept(response);
                     drain();
                 }
             });
@@ -332,27 +332,27 @@ final class Walk {
                 return;
             }
             messages.add(() -> {
-                A answer = atStore.get();
-                log("store responds to %s %s: %s", what, ticket, answer);
+                A response = storeCall.get();
+                log("store responds to %s %s: %s", text, ticket, response);
                 if (isLost()) {
                     count("lost messages");
                     if (random.nextBoolean()) {
                         ifAlive.accept(unknown);
                     }
                 } else {
-                    ifAlive.accept(answer);
+                    ifAlive.accept(response);
                 }
             });
         }
 
         private void run(Effect effect) {
-            if (effect instanceof Effect.Ask ask) {
+            if (effect instanceof Effect.Acquire ask) {
                 ask(ask.request());
             } else if (effect instanceof Effect.Renew renew) {
                 renew(renew.request());
             } else if (effect instanceof Effect.Release release) {
                 release(release.ticket());
-            } else if (effect instanceof Effect.Give give) {
+            } else if (effect instanceof Effect.DeliverGrant give) {
                 give(give.grant());
             } else if (effect instanceof Effect.Refuse refuse) {
                 settle(refuse.waiter(), "refused " + refuse.refusal().reason());
@@ -377,7 +377,7 @@ final class Walk {
                     request.ticket(),
                     () -> record.acquire(request, now(), bases),
                     new AcquireAnswer.Unknown(new IllegalStateException("lost")),
-                    answer -> lock.answered(request, answer, now()));
+                    response -> lock.answered(request, response, now()));
         }
 
         private void renew(LeaseRequest request) {
@@ -387,7 +387,7 @@ final class Walk {
                     request.ticket(),
                     () -> record.renew(request, now()),
                     new RenewAnswer.Unknown(new IllegalStateException("lost")),
-                    answer -> lock.renewalAnswered(request, answer, now()));
+                    response -> lock.renewalAnswered(request, response, now()));
         }
 
         private void release(Ticket ticket) {
@@ -402,7 +402,7 @@ final class Walk {
                         return new ReleaseAnswer.Released();
                     },
                     new ReleaseAnswer.Unknown(new IllegalStateException("lost")),
-                    answer -> lock.releaseAnswered(ticket, answer, now()));
+                    response -> lock.releaseAnswered(ticket, response, now()));
         }
 
         private void give(Grant grant) {
@@ -429,7 +429,7 @@ final class Walk {
 
         private void ended(Grant grant) {
             log("%s: %s ended, loss %s", this, grant.token(), grant.loss());
-            require(grant.isOver(), "an ended grant is not marked as ended");
+            require(grant.hasEnded(), "an ended grant is not marked as ended");
             if (grant.loss() != null) {
                 count("losses");
             }
@@ -438,11 +438,11 @@ final class Walk {
             }
         }
 
-        private void settle(Waiter waiter, String how) {
-            log("%s: %s %s", this, waiter.ticket, how);
+        private void settle(Waiter waiter, String outcome) {
+            log("%s: %s %s", this, waiter.ticket, outcome);
             waiting.remove(waiter);
-            String before = settled.put(waiter, how);
-            require(before == null, "%s settled twice: %s, then %s", waiter.ticket, before, how);
+            String previous = settled.put(waiter, outcome);
+            require(previous == null, "%s settled twice: %s, then %s", waiter.ticket, previous, outcome);
         }
 
         @Override

@@ -29,28 +29,28 @@ class AsyncTests {
         ops.close();
     }
 
-    private Operation<String> returns(CompletionStage<String> of) {
+    private Operation<String> returns(CompletionStage<String> returnedStage) {
         return Operation.ofAsync("async", context -> {
-            ops.enter();
-            return of;
+            ops.signalEntry();
+            return returnedStage;
         });
     }
 
     @Test
-    void startReturnsWhenTheStageIsThereAndTheTurnIsHeld() throws Exception {
+    void startReturnsOnceBodyHasReturnedItsStage() throws Exception {
         OperationHandle<String> handle = ops.executor.start(returns(stage));
         assertThat(handle.state()).isEqualTo(OperationState.RUNNING);
-        OperationHandle<Boolean> next = ops.executor.submit(ops.logs("next"));
+        OperationHandle<Boolean> next = ops.executor.submit(ops.logging("next"));
         assertThat(next.state()).isEqualTo(OperationState.QUEUED);
-        Thread elsewhere = new Thread(() -> stage.complete("done"));
-        elsewhere.start();
+        Thread otherThread = new Thread(() -> stage.complete("done"));
+        otherThread.start();
         assertThat(handle.await()).isEqualTo("done");
         assertThat(next.await()).isTrue();
-        elsewhere.join();
+        otherThread.join();
     }
 
     @Test
-    void aStageThatIsCompletedAlreadyIsAsGood() throws Exception {
+    void alreadyCompletedStageIsSupported() throws Exception {
         assertThat(ops.executor.execute(returns(CompletableFuture.completedFuture("done"))))
                 .isEqualTo("done");
         assertThatThrownBy(() -> ops.executor.execute(
@@ -60,8 +60,8 @@ class AsyncTests {
     }
 
     @Test
-    void whatTheStageFailedWithIsToldWithoutItsWrapping() throws Exception {
-        OperationHandle<String> handle = ops.submitAndEnter(returns(stage.thenApply(result -> result))
+    void stageFailureIsReportedUnwrapped() throws Exception {
+        OperationHandle<String> handle = ops.submitAndAwaitEntry(returns(stage.thenApply(result -> result))
                 .withRollback(undo -> ops.log.add("undone " + undo.cause().getMessage())));
         stage.completeExceptionally(new CompletionException(new IOException("checked")));
         assertThatThrownBy(handle::await)
@@ -72,30 +72,30 @@ class AsyncTests {
     }
 
     @Test
-    void aStageThatIsNotThereOrCannotBeFollowedIsAFailure() throws Exception {
-        assertThatThrownBy(() -> ops.executor.execute(returns(nothing())))
+    void nullOrBrokenStageFailsTheOperation() throws Exception {
+        assertThatThrownBy(() -> ops.executor.execute(returns(nullStage())))
                 .isInstanceOf(NullPointerException.class)
                 .hasMessageContaining("async");
-        CompletableFuture<String> unfit = new CompletableFuture<>() {
+        CompletableFuture<String> brokenStage = new CompletableFuture<>() {
             @Override
             public CompletableFuture<String> whenComplete(BiConsumer<? super String, ? super Throwable> action) {
                 throw new IllegalStateException("callbacks are not supported");
             }
         };
         assertThatThrownBy(() ->
-                        ops.executor.execute(returns(unfit).withRollback(undo -> ops.log.add("undone " + undo.body()))))
+                        ops.executor.execute(returns(brokenStage).withRollback(undo -> ops.log.add("undone " + undo.body()))))
                 .hasMessage("callbacks are not supported");
         assertThat(ops.log).containsExactly("undone FAILED");
-        assertThat(ops.executor.execute(ops.logs("next"))).isTrue();
+        assertThat(ops.executor.execute(ops.logging("next"))).isTrue();
     }
 
     @SuppressWarnings("NullAway") // simulates a body that is not null-checked
-    private static CompletionStage<String> nothing() {
+    private static CompletionStage<String> nullStage() {
         return null;
     }
 
     @Test
-    void aStageThatSaysTwiceThatItIsDoneIsHeardOnce() throws Exception {
+    void duplicateCompletionIsIgnored() throws Exception {
         CompletableFuture<String> twice = new CompletableFuture<>() {
             @Override
             public CompletableFuture<String> whenComplete(BiConsumer<? super String, ? super Throwable> action) {
@@ -105,18 +105,18 @@ class AsyncTests {
                 });
             }
         };
-        OperationHandle<String> handle = ops.submitAndEnter(returns(twice));
+        OperationHandle<String> handle = ops.submitAndAwaitEntry(returns(twice));
         stage.complete("once");
         assertThat(handle.await()).isEqualTo("once");
         assertThat(report(handle).attempts()).isEqualTo(1);
     }
 
     @Test
-    void aTimeOutIsToldAndDoesNotCancelTheStage() throws Exception {
-        OperationHandle<String> handle = ops.submitAndEnter(returns(stage)
+    void timeoutIsReportedWithoutCancelingTheStage() throws Exception {
+        OperationHandle<String> handle = ops.submitAndAwaitEntry(returns(stage)
                 .withTimeout(SECOND)
                 .withRollback(undo -> ops.log.add("undone " + undo.reason() + " " + undo.result())));
-        OperationHandle<Boolean> next = ops.executor.submit(ops.logs("next"));
+        OperationHandle<Boolean> next = ops.executor.submit(ops.logging("next"));
         ops.time.advance(SECOND);
         assertThatThrownBy(handle::await).isInstanceOf(OperationTimeoutException.class);
         assertThat(stage).isNotDone();
@@ -130,7 +130,7 @@ class AsyncTests {
     }
 
     @Test
-    void eachAttemptHasAStageOfItsOwn() throws Exception {
+    void eachAttemptHasItsOwnStage() throws Exception {
         OperationHandle<String> handle = ops.executor.submit(Operation.ofAsync(
                         "async",
                         context -> context.attempt() == 1
@@ -145,40 +145,40 @@ class AsyncTests {
     }
 
     @Test
-    void isTheCurrentOneUntilItHasReturnedItsStage() throws Exception {
+    void operationIsCurrentUntilItReturnsItsStage() throws Exception {
         OperationHandle<String> handle = ops.executor.start(Operation.ofAsync("async", context -> {
             ops.log.add(ops.executor.current().orElseThrow().name());
             return stage;
         }));
         assertThat(ops.executor.current()).isEmpty();
-        CompletableFuture<Void> told = handle.result()
+        CompletableFuture<Void> notified = handle.result()
                 .thenRun(() -> ops.log.add("notified " + ops.executor.current().isPresent()));
         stage.complete("done");
-        told.get(30, TimeUnit.SECONDS);
+        notified.get(30, TimeUnit.SECONDS);
         assertThat(ops.log).containsExactly("async", "notified false");
     }
 
     @Test
-    void whatItStartsFromElsewhereRunsWithinItsTurnAndIsUndoneWithIt() throws Exception {
+    void nestedOperationFromOtherThreadIsUndoneWithParent() throws Exception {
         CompletableFuture<OperationContext> entered = new CompletableFuture<>();
         OperationHandle<String> handle = ops.executor.submit(Operation.ofAsync("async", context -> {
             entered.complete(context);
             return stage;
         }));
         OperationContext context = entered.get(30, TimeUnit.SECONDS);
-        context.execute(ops.logs("nested").withRollback(undo -> ops.log.add("undo nested")));
+        context.execute(ops.logging("nested").withRollback(undo -> ops.log.add("undo nested")));
         stage.completeExceptionally(new IllegalStateException("broken"));
         assertThatThrownBy(handle::await).hasMessage("broken");
         assertThat(ops.log).containsExactly("nested", "undo nested");
     }
 
     @Test
-    void oneThatIsStartedWithinAnotherOneIsAwaitedByIt() throws Exception {
-        OperationHandle<String> outer = ops.submitAndEnter(Operation.of("outer", context -> {
+    void outerOperationAwaitsNestedAsyncOperation() throws Exception {
+        OperationHandle<String> outer = ops.submitAndAwaitEntry(Operation.of("outer", context -> {
             context.start(returns(stage));
             return "left";
         }));
-        OperationHandle<Boolean> next = ops.executor.submit(ops.logs("next"));
+        OperationHandle<Boolean> next = ops.executor.submit(ops.logging("next"));
         while (ops.executor.operations().stream().anyMatch(status -> status.thread() != null)) {
             Thread.onSpinWait();
         }

@@ -47,57 +47,57 @@ class CallbackTests {
     }
 
     @Test
-    void oneOnTheResultMayWaitForTheEnd() throws Exception {
+    void resultCallbackCanWaitForSettlement() throws Exception {
         OperationHandle<String> handle = ops.occupy();
-        CompletableFuture<OperationReport> end = handle.settled();
+        CompletableFuture<OperationReport> settled = handle.settled();
         CompletableFuture<OperationOutcome> direct =
-                handle.result().thenApply(result -> end.join().outcome());
+                handle.result().thenApply(result -> settled.join().outcome());
         CompletableFuture<OperationOutcome> byStage = handle.result()
-                .thenApply(result -> end.thenApply(OperationReport::outcome).join());
-        ops.letGo();
+                .thenApply(result -> settled.thenApply(OperationReport::outcome).join());
+        ops.release();
         assertThat(get(direct)).isEqualTo(OperationOutcome.SUCCEEDED);
         assertThat(get(byStage)).isEqualTo(OperationOutcome.SUCCEEDED);
     }
 
     @Test
-    void oneMayWaitForAnotherOperationThatEndedTogetherWithThisOne() throws Exception {
+    void callbackCanWaitForOperationThatEndedWithIt() throws Exception {
         ops.occupy();
-        OperationHandle<Boolean> first = ops.executor.submit(ops.logs("first").withId("first"));
+        OperationHandle<Boolean> first = ops.executor.submit(ops.logging("first").withId("first"));
         OperationHandle<Boolean> second =
-                ops.executor.submit(ops.logs("second").withId("second").dependsOn("first"));
-        CompletableFuture<Boolean> ofSecond = second.result().exceptionally(skipped -> false);
-        CompletableFuture<Boolean> ofFirst = first.result()
+                ops.executor.submit(ops.logging("second").withId("second").dependsOn("first"));
+        CompletableFuture<Boolean> secondCallback = second.result().exceptionally(skipped -> false);
+        CompletableFuture<Boolean> firstCallback = first.result()
                 .exceptionally(
-                        cancelled -> ofSecond.join() || second.settled().join().outcome() != OperationOutcome.SKIPPED);
+                        cancelled -> secondCallback.join() || second.settled().join().outcome() != OperationOutcome.SKIPPED);
         first.cancel("changed my mind");
-        assertThat(get(ofFirst)).isFalse();
+        assertThat(get(firstCallback)).isFalse();
     }
 
     @Test
-    void theNextOperationDoesNotWaitForThem() throws Exception {
-        OperationHandle<String> fails = ops.submitAndEnter(Operation.<String>of("fails", context -> {
-                    ops.enter();
-                    ops.awaitGo();
+    void nextOperationDoesNotWaitForCallbacks() throws Exception {
+        OperationHandle<String> failing = ops.submitAndAwaitEntry(Operation.<String>of("fails", context -> {
+                    ops.signalEntry();
+                    ops.awaitRelease();
                     throw new IllegalStateException("broken");
                 })
                 .withId("fails"));
         OperationHandle<Boolean> skipped =
-                ops.executor.submit(ops.logs("skipped").dependsOn("fails"));
-        OperationHandle<Boolean> next = ops.executor.submit(ops.logs("next"));
-        CompletableFuture<?> ofFailed = fails.result().whenComplete((result, failure) -> block());
-        CompletableFuture<?> ofSkipped = skipped.result().whenComplete((result, failure) -> block());
-        ops.letGo();
+                ops.executor.submit(ops.logging("skipped").dependsOn("fails"));
+        OperationHandle<Boolean> next = ops.executor.submit(ops.logging("next"));
+        CompletableFuture<?> failedCallback = failing.result().whenComplete((result, failure) -> block());
+        CompletableFuture<?> skippedCallback = skipped.result().whenComplete((result, failure) -> block());
+        ops.release();
         assertThat(next.await()).isTrue();
-        assertThat(ofFailed).isNotDone();
-        assertThat(ofSkipped).isNotDone();
+        assertThat(failedCallback).isNotDone();
+        assertThat(skippedCallback).isNotDone();
     }
 
     @Test
-    void theyRunAtATimeOutAlthoughTheBodyKeepsTheOnlyWorker() throws Exception {
+    void callbacksRunOnTimeoutWhileBodyBlocksOnlyWorker() throws Exception {
         CompletableFuture<String> action = new CompletableFuture<>();
-        OperationHandle<String> handle = ops.submitAndEnter(Operation.of("stuck", context -> {
+        OperationHandle<String> handle = ops.submitAndAwaitEntry(Operation.of("stuck", context -> {
                     context.onCancel(() -> action.complete("cancel callback ran"));
-                    return ops.stay();
+                    return ops.blockUntilReleased();
                 })
                 .withTimeout(SECOND));
         CompletableFuture<String> stage = handle.result().exceptionally(failure -> "notified");
@@ -107,9 +107,9 @@ class CallbackTests {
     }
 
     @Test
-    void theyDoNotHoldUpTheTimer() throws Exception {
+    void callbacksDoNotBlockTheTimer() throws Exception {
         OperationHandle<String> handle =
-                ops.submitAndEnter(Operation.of("stuck", context -> ops.stay()).withTimeout(SECOND));
+                ops.submitAndAwaitEntry(Operation.of("stuck", context -> ops.blockUntilReleased()).withTimeout(SECOND));
         // The operation's futures are not aware of stages that depend on several futures.
         CompletableFuture<?> all = CompletableFuture.allOf(handle.result(), handle.settled());
         CompletableFuture<?> any = CompletableFuture.anyOf(handle.result()).whenComplete((result, failure) -> block());
@@ -117,7 +117,7 @@ class CallbackTests {
         ops.time.advance(SECOND);
         assertThatThrownBy(handle::await).isInstanceOf(OperationTimeoutException.class);
         assertThat(any).isNotDone();
-        ops.letGo();
+        ops.release();
         assertThat(report(handle).late()).isTrue();
         assertThatThrownBy(() -> get(all)).hasCauseInstanceOf(OperationTimeoutException.class);
     }

@@ -24,23 +24,23 @@ final class CallersTransaction implements OperationSurroundings, Transactions {
         end(body, false);
     }
 
-    private void end(Body body, boolean stays) throws Exception {
+    private void end(Body body, boolean committed) throws Exception {
         open.get().push(new ArrayDeque<>());
         try {
             body.run();
         } finally {
-            open.get().pop().forEach(each -> each.accept(stays));
+            open.get().pop().forEach(listener -> listener.accept(committed));
         }
     }
 
     @Override
-    public @Nullable Runnable join(Consumer<Boolean> ended) {
-        Deque<Consumer<Boolean>> mine = open.get().peek();
-        if (mine == null) {
+    public @Nullable Runnable join(Consumer<Boolean> onCompletion) {
+        Deque<Consumer<Boolean>> listeners = open.get().peek();
+        if (listeners == null) {
             return null;
         }
-        mine.push(ended);
-        return () -> mine.remove(ended);
+        listeners.push(onCompletion);
+        return () -> listeners.remove(onCompletion);
     }
 
     @Override

@@ -25,7 +25,7 @@ class CancellationTests {
         ops.close();
     }
 
-    private void assertNeverBegan(OperationHandle<?> handle) throws Exception {
+    private void assertNeverStarted(OperationHandle<?> handle) throws Exception {
         assertThatThrownBy(handle::await)
                 .isInstanceOf(OperationCancelledException.class)
                 .hasMessageContaining("changed my mind");
@@ -37,37 +37,37 @@ class CancellationTests {
     }
 
     @Test
-    void oneWhoseTurnHasNotComeNeverBegins() throws Exception {
+    void cancelledQueuedOperationNeverStarts() throws Exception {
         ops.occupy();
-        OperationHandle<?> queued = ops.executor.submit(ops.logs("queued").withRollback(undo -> ops.log.add("undone")));
-        OperationHandle<?> waiting = ops.executor.submit(ops.logs("waiting").dependsOn("occupies"));
+        OperationHandle<?> queued = ops.executor.submit(ops.logging("queued").withRollback(undo -> ops.log.add("undone")));
+        OperationHandle<?> waiting = ops.executor.submit(ops.logging("waiting").dependsOn("occupies"));
         assertThat(queued.cancel("changed my mind")).isTrue();
         assertThat(waiting.cancel("changed my mind")).isTrue();
-        assertNeverBegan(queued);
-        assertNeverBegan(waiting);
+        assertNeverStarted(queued);
+        assertNeverStarted(waiting);
         assertThat(queued.cancel("again")).isFalse();
         assertThat(ops.executor.counts().remaining()).isEqualTo(1024);
-        ops.letGo();
-        ops.executor.execute(ops.logs("next"));
+        ops.release();
+        ops.executor.execute(ops.logging("next"));
         assertThat(ops.log).containsExactly("next");
     }
 
     @Test
-    void oneThatRunsIsToldAtOnceAndUndoneAfterItHasLeft() throws Exception {
-        OperationHandle<String> handle = ops.submitAndEnter(Operation.of("running", context -> ops.stay())
+    void runningOperationIsRolledBackAfterItsBodyEnds() throws Exception {
+        OperationHandle<String> handle = ops.submitAndAwaitEntry(Operation.of("running", context -> ops.blockUntilReleased())
                 .withRollback(undo -> ops.log.add("undone " + undo.reason() + " " + undo.result())));
         assertThat(handle.cancel("changed my mind")).isTrue();
         assertThat(handle.cancel("again")).isFalse();
         assertThatThrownBy(handle::await).isInstanceOf(OperationCancelledException.class);
         assertThat(handle.state()).isEqualTo(OperationState.RUNNING);
-        ops.letGo();
+        ops.release();
         assertThat(report(handle).late()).isTrue();
         assertThat(ops.log).endsWith("undone CANCELLED late");
     }
 
     @Test
-    void oneThatIsOverCannotBeCancelled() throws Exception {
-        OperationHandle<Boolean> handle = ops.executor.submit(ops.logs("done"));
+    void finishedOperationCannotBeCancelled() throws Exception {
+        OperationHandle<Boolean> handle = ops.executor.submit(ops.logging("done"));
         report(handle);
         assertThat(handle.cancel("too late")).isFalse();
         assertThat(handle.result().cancel(true)).isFalse();
@@ -75,21 +75,21 @@ class CancellationTests {
     }
 
     @Test
-    void oneThatIsBeingUndoneCannotBeCancelled() throws Exception {
-        OperationHandle<String> handle = ops.submitAndEnter(Operation.<String>of("fails", context -> {
+    void operationBeingRolledBackCannotBeCancelled() throws Exception {
+        OperationHandle<String> handle = ops.submitAndAwaitEntry(Operation.<String>of("fails", context -> {
                     throw new IllegalStateException("broken");
                 })
-                .withRollback(undo -> ops.stay()));
+                .withRollback(undo -> ops.blockUntilReleased()));
         assertThat(handle.state()).isEqualTo(OperationState.ROLLING_BACK);
         assertThat(handle.cancel("too late")).isFalse();
-        ops.letGo();
+        ops.release();
         assertThatThrownBy(handle::await).hasMessage("broken");
         assertThat(ops.log).isEmpty();
     }
 
     @Test
-    void cancellingItsResultCancelsItAndCancellingItsEndDoesNot() throws Exception {
-        OperationHandle<String> handle = ops.submitAndEnter(Operation.of("running", context -> ops.waitForInterrupt()));
+    void onlyCancellingTheResultCancelsTheOperation() throws Exception {
+        OperationHandle<String> handle = ops.submitAndAwaitEntry(Operation.of("running", context -> ops.waitForInterrupt()));
         assertThat(handle.settled().cancel(true)).isFalse();
         assertThat(handle.result().cancel(false)).isTrue();
         assertThatThrownBy(handle::await)
@@ -99,12 +99,12 @@ class CancellationTests {
     }
 
     @Test
-    void aBodyIsNotInterruptedIfItSaysSoButToldByItsContext() throws Exception {
-        CompletableFuture<String> heard = new CompletableFuture<>();
-        OperationHandle<String> handle = ops.submitAndEnter(Operation.of("running", context -> {
-                    context.onCancel(() -> heard.complete(String.valueOf(context.isCancelled())));
-                    ops.enter();
-                    return heard.get() + " " + Thread.currentThread().isInterrupted() + " "
+    void bodyWithoutInterruptIsNotifiedThroughContext() throws Exception {
+        CompletableFuture<String> notified = new CompletableFuture<>();
+        OperationHandle<String> handle = ops.submitAndAwaitEntry(Operation.of("running", context -> {
+                    context.onCancel(() -> notified.complete(String.valueOf(context.isCancelled())));
+                    ops.signalEntry();
+                    return notified.get() + " " + Thread.currentThread().isInterrupted() + " "
                             + context.cancellation().getClass().getSimpleName();
                 })
                 .withOptions(options -> options.withInterrupt(false))
@@ -115,14 +115,14 @@ class CancellationTests {
     }
 
     @Test
-    void actionsThatComeTooLateRunAtOnceAndOnesThatFailHarmNobody() throws Exception {
+    void lateCancelActionsRunImmediatelyDespiteFailures() throws Exception {
         CompletableFuture<Thread> action = new CompletableFuture<>();
-        OperationHandle<String> handle = ops.submitAndEnter(Operation.of("running", context -> {
+        OperationHandle<String> handle = ops.submitAndAwaitEntry(Operation.of("running", context -> {
                     context.onCancel(() -> {
                         throw new NoClassDefFoundError("broken action");
                     });
                     context.onCancel(() -> action.complete(Thread.currentThread()));
-                    String result = ops.stay();
+                    String result = ops.blockUntilReleased();
                     Thread body = Thread.currentThread();
                     context.onCancel(() -> ops.log.add("immediately " + (Thread.currentThread() == body)));
                     return result;
@@ -130,13 +130,13 @@ class CancellationTests {
                 .withRollback(undo -> ops.log.add("elsewhere " + (action.get() != Thread.currentThread()))));
         handle.cancel("changed my mind");
         assertThat(action.get(30, TimeUnit.SECONDS)).isNotSameAs(Thread.currentThread());
-        ops.letGo();
+        ops.release();
         report(handle);
         assertThat(ops.log).endsWith("immediately true", "elsewhere true");
     }
 
     @Test
-    void actionsOfABodyThatIsDoneNeverRun() throws Exception {
+    void cancelActionsOfFinishedBodyNeverRun() throws Exception {
         OperationHandle<Boolean> handle = ops.executor.submit(Operation.of("done", context -> {
             context.onCancel(() -> ops.log.add("action"));
             return true;
@@ -148,14 +148,14 @@ class CancellationTests {
     }
 
     @Test
-    void whoIsInterruptedWhileWaitingForItsTurnNeverRuns() throws Exception {
+    void callerInterruptedWhileQueuedNeverRuns() throws Exception {
         ops.occupy();
-        CompletableFuture<Throwable> told = new CompletableFuture<>();
+        CompletableFuture<Throwable> notification = new CompletableFuture<>();
         Thread caller = new Thread(() -> {
             try {
-                ops.executor.execute(ops.logs("body").withId("body"));
+                ops.executor.execute(ops.logging("body").withId("body"));
             } catch (InterruptedException interrupted) {
-                told.complete(interrupted);
+                notification.complete(interrupted);
             }
         });
         caller.start();
@@ -164,33 +164,33 @@ class CancellationTests {
         }
         OperationHandle<?> handle = ops.executor.find("body").orElseThrow();
         caller.interrupt();
-        assertThat(told.get(30, TimeUnit.SECONDS)).isInstanceOf(InterruptedException.class);
+        assertThat(notification.get(30, TimeUnit.SECONDS)).isInstanceOf(InterruptedException.class);
         assertThat(report(handle).outcome()).isEqualTo(OperationOutcome.CANCELLED);
-        ops.letGo();
-        assertThat(ops.executor.execute(ops.logs("next"))).isTrue();
+        ops.release();
+        assertThat(ops.executor.execute(ops.logging("next"))).isTrue();
         assertThat(ops.log).containsExactly("next");
     }
 
     @Test
-    void theWholeQueueIsCancelledAtOnce() throws Exception {
+    void cancelQueuedCancelsWholeQueue() throws Exception {
         OperationHandle<String> running = ops.occupy();
-        OperationHandle<?> critical = ops.executor.submit(ops.logs("critical").withPriority(Priority.CRITICAL));
-        ops.executor.submit(ops.logs("waiting").dependsOn("occupies"));
+        OperationHandle<?> critical = ops.executor.submit(ops.logging("critical").withPriority(Priority.CRITICAL));
+        ops.executor.submit(ops.logging("waiting").dependsOn("occupies"));
         assertThat(ops.executor.cancelQueued("changed my mind")).isEqualTo(2);
-        assertNeverBegan(critical);
-        ops.letGo();
+        assertNeverStarted(critical);
+        ops.release();
         assertThat(running.await()).isEqualTo("done");
         assertThat(ops.executor.cancelQueued("again")).isZero();
     }
 
     @Test
-    void whatIsToldAgreesWithTheReportHoweverCloseItIs() throws Exception {
+    void resultMatchesReportWhenCancelRacesCompletion() throws Exception {
         AtomicInteger settled = new AtomicInteger();
-        CountDownLatch told = new CountDownLatch(2_000);
+        CountDownLatch notification = new CountDownLatch(2_000);
         int cancelled = 0;
         AtomicInteger undone = new AtomicInteger();
-        int rounds = (int) told.getCount();
-        CyclicBarrier together = new CyclicBarrier(2);
+        int rounds = (int) notification.getCount();
+        CyclicBarrier barrier = new CyclicBarrier(2);
         ops = new OperationsUnderTest(new OperationExecutorBuilder().observer(new OperationObserver() {
             @Override
             public void settled(OperationReport report) {
@@ -199,19 +199,19 @@ class CancellationTests {
         }));
         for (int i = 0; i < rounds; i++) {
             OperationHandle<Integer> handle = ops.executor.submit(Operation.of("races", context -> {
-                        together.await();
+                        barrier.await();
                         return 1;
                     })
                     .withOptions(options -> options.withInterrupt(false))
                     .withRollback(undo -> undone.incrementAndGet()));
-            handle.result().whenComplete((result, failure) -> told.countDown());
-            together.await();
-            boolean cancels = handle.cancel("races");
+            handle.result().whenComplete((result, failure) -> notification.countDown());
+            barrier.await();
+            boolean wasCancelled = handle.cancel("races");
             OperationReport report = report(handle);
-            cancelled += cancels ? 1 : 0;
-            assertThat(report.outcome()).isEqualTo(cancels ? OperationOutcome.CANCELLED : OperationOutcome.SUCCEEDED);
-            assertThat(report.late()).isEqualTo(cancels);
-            assertThat(handle.result().isCompletedExceptionally()).isEqualTo(cancels);
+            cancelled += wasCancelled ? 1 : 0;
+            assertThat(report.outcome()).isEqualTo(wasCancelled ? OperationOutcome.CANCELLED : OperationOutcome.SUCCEEDED);
+            assertThat(report.late()).isEqualTo(wasCancelled);
+            assertThat(handle.result().isCompletedExceptionally()).isEqualTo(wasCancelled);
         }
         // A worker completes the futures of an operation before it notifies the observers
         while (settled.get() < rounds) {
@@ -219,15 +219,15 @@ class CancellationTests {
         }
         ops.close();
         assertThat(settled).hasValue(rounds);
-        told.await();
+        notification.await();
         assertThat(undone).hasValue(cancelled);
     }
 
     @Test
-    void aCancellationEndsThePauseBeforeARetry() throws Exception {
-        OperationHandle<String> handle = ops.submitAndEnter(Operation.<String>of("fails", context -> {
+    void cancellationEndsRetryBackoff() throws Exception {
+        OperationHandle<String> handle = ops.submitAndAwaitEntry(Operation.<String>of("fails", context -> {
                     ops.log.add("attempt " + context.attempt());
-                    ops.enter();
+                    ops.signalEntry();
                     throw new IllegalStateException("broken");
                 })
                 .withTimeout(null)

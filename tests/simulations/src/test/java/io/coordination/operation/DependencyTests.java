@@ -39,15 +39,15 @@ class DependencyTests {
     }
 
     @Test
-    void anEndIsEnoughForOneAndASuccessIsNeededByTheOther() throws Exception {
+    void failureSatisfiesOnEndButNotOnSuccessDependency() throws Exception {
         ops.occupy();
         OperationHandle<String> first = fails("first");
         OperationHandle<Boolean> onEnd =
-                ops.executor.submit(ops.logs("on end").dependsOn(List.of(Dependency.onEndOf("first"))));
+                ops.executor.submit(ops.logging("on end").dependsOn(List.of(Dependency.onEndOf("first"))));
         OperationHandle<Boolean> onSuccess =
-                ops.executor.submit(ops.logs("on success").dependsOn("first"));
+                ops.executor.submit(ops.logging("on success").dependsOn("first"));
         assertThat(onEnd.state()).isEqualTo(OperationState.WAITING);
-        ops.letGo();
+        ops.release();
         assertThat(onEnd.await()).isTrue();
         assertThatThrownBy(onSuccess::await).isInstanceOfSatisfying(DependencyFailedException.class, skipped -> {
             assertThat(skipped).hasMessageContaining("FAILED");
@@ -58,84 +58,84 @@ class DependencyTests {
     }
 
     @Test
-    void theSameHoldsForOnesThatAreOver() throws Exception {
+    void finishedDependenciesFollowTheSameRules() throws Exception {
         report(fails("first"));
         assertThat(ops.executor
-                        .submit(ops.logs("on end").dependsOn(List.of(Dependency.onEndOf("first"))))
+                        .submit(ops.logging("on end").dependsOn(List.of(Dependency.onEndOf("first"))))
                         .await())
                 .isTrue();
         OperationHandle<Boolean> onSuccess =
-                ops.executor.submit(ops.logs("on success").dependsOn("first"));
+                ops.executor.submit(ops.logging("on success").dependsOn("first"));
         assertThatThrownBy(onSuccess::await).isInstanceOf(DependencyFailedException.class);
     }
 
     @Test
-    void whatNeedsASuccessDoesNotWaitForABodyThatDoesNotLeave() throws Exception {
-        OperationHandle<String> stubborn = ops.submitAndEnter(Operation.of("stubborn", context -> ops.stay())
+    void successDependentDoesNotWaitForStuckBody() throws Exception {
+        OperationHandle<String> stubborn = ops.submitAndAwaitEntry(Operation.of("stubborn", context -> ops.blockUntilReleased())
                 .withId("stubborn")
                 .withTimeout(Duration.ofSeconds(1)));
         OperationHandle<Boolean> onEnd =
-                ops.executor.submit(ops.logs("on end").dependsOn(List.of(Dependency.onEndOf("stubborn"))));
+                ops.executor.submit(ops.logging("on end").dependsOn(List.of(Dependency.onEndOf("stubborn"))));
         OperationHandle<Boolean> onSuccess =
-                ops.executor.submit(ops.logs("on success").dependsOn("stubborn"));
+                ops.executor.submit(ops.logging("on success").dependsOn("stubborn"));
         ops.time.advance(Duration.ofSeconds(1));
         assertThatThrownBy(onSuccess::await)
                 .isInstanceOfSatisfying(
                         DependencyFailedException.class,
                         skipped -> assertThat(skipped).hasMessageContaining("TIMED_OUT"));
-        assertThatThrownBy(ops.executor.submit(ops.logs("given later").dependsOn("stubborn"))::await)
+        assertThatThrownBy(ops.executor.submit(ops.logging("given later").dependsOn("stubborn"))::await)
                 .isInstanceOf(DependencyFailedException.class);
         assertThat(onEnd.state()).isEqualTo(OperationState.WAITING);
         assertThat(stubborn.settled()).isNotDone();
-        ops.letGo();
+        ops.release();
         assertThat(onEnd.await()).isTrue();
     }
 
     @Test
-    void tenThousandMayDependOnOne() throws Exception {
-        int many = 10_000;
-        ops = new OperationsUnderTest(new OperationExecutorBuilder().queueCapacity(2 * many));
+    void tenThousandOperationsCanShareADependency() throws Exception {
+        int count = 10_000;
+        ops = new OperationsUnderTest(new OperationExecutorBuilder().queueCapacity(2 * count));
         ops.occupy();
-        List<OperationHandle<?>> handles = ops.executor.submitAll(IntStream.range(0, many)
+        List<OperationHandle<?>> handles = ops.executor.submitAll(IntStream.range(0, count)
                 .mapToObj(i -> Operation.of("after", context -> i).dependsOn("occupies"))
                 .toList());
-        assertThat(ops.executor.counts().waiting()).isEqualTo(many);
+        assertThat(ops.executor.counts().waiting()).isEqualTo(count);
         // Cancel from the middle of the list; this must not scan the remaining dependents each time
-        for (int i = 0; i < many; i += 2) {
+        for (int i = 0; i < count; i += 2) {
             handles.get(i).cancel("every second one");
         }
-        ops.letGo();
-        for (int i = 1; i < many; i += 2) {
+        ops.release();
+        for (int i = 1; i < count; i += 2) {
             assertThat(handles.get(i).await()).isEqualTo(i);
         }
     }
 
     @Test
-    void whatIsUnknownOrComesRoundIsRefusedWithThePath() throws Exception {
-        assertRefused(ops.logs("a").withId("a").dependsOn("nobody"), Reason.UNKNOWN_DEPENDENCY, "a", "nobody");
-        assertRefused(ops.logs("a").withId("a").dependsOn("a"), Reason.CYCLE, "a", "a");
+    void unknownOrCyclicDependencyIsRejectedWithPath() throws Exception {
+        assertRefused(ops.logging("a").withId("a").dependsOn("nobody"), Reason.UNKNOWN_DEPENDENCY, "a", "nobody");
+        assertRefused(ops.logging("a").withId("a").dependsOn("a"), Reason.CYCLE, "a", "a");
         assertThatThrownBy(() -> Operation.group(
                         "group",
                         List.of(
-                                ops.logs("a").withId("a").dependsOn("b"),
-                                ops.logs("b").withId("b").dependsOn("a"))))
+                                ops.logging("a").withId("a").dependsOn("b"),
+                                ops.logging("b").withId("b").dependsOn("a"))))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("a -> b -> a");
     }
 
     @Test
-    void oneWithinWhichItRunsIsRefused() throws Exception {
+    void dependencyOnEnclosingOperationIsRejected() throws Exception {
         String result = ops.executor.execute(Operation.of(
                         "outer",
                         outer -> outer.execute(Operation.of("middle", middle -> {
                             assertRefused(
-                                    ops.logs("inner").withId("inner").dependsOn("outer"),
+                                    ops.logging("inner").withId("inner").dependsOn("outer"),
                                     Reason.CYCLE,
                                     "inner",
                                     "outer",
                                     "inner");
                             assertThatThrownBy(() ->
-                                            middle.execute(ops.logs("inner").dependsOn("outer")))
+                                            middle.execute(ops.logging("inner").dependsOn("outer")))
                                     .isInstanceOf(OperationRejectedException.class);
                             return "done";
                         })))
@@ -145,12 +145,12 @@ class DependencyTests {
     }
 
     @Test
-    void aBatchThatIsRefusedLeavesNothingBehind() throws Exception {
+    void rejectedBatchLeavesNoState() throws Exception {
         ops.occupy();
         assertThatThrownBy(() -> ops.executor.submitAll(List.of(
-                        ops.logs("a").withId("a"),
-                        ops.logs("b").withId("b").dependsOn("a"),
-                        ops.logs("twice").withId("a"))))
+                        ops.logging("a").withId("a"),
+                        ops.logging("b").withId("b").dependsOn("a"),
+                        ops.logging("twice").withId("a"))))
                 .isInstanceOfSatisfying(
                         OperationRejectedException.class,
                         refused -> assertThat(refused.reason()).isEqualTo(Reason.DUPLICATE));

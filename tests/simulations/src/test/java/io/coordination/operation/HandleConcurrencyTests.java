@@ -10,19 +10,19 @@ import org.junit.jupiter.api.Test;
 class HandleConcurrencyTests {
 
     @Test
-    void someOrderExplainsWhatBecomesOfAnOperation() {
+    void handleIsLinearizable() {
         ConcurrencyCheck.stress(HandleSubject.class, HandleSpecification.class, 10);
     }
 
     /** Validates the check itself, using a specification that is wrong about cancellations. */
     @Test
-    void aCancellationThatDoesNotCountIsFoundOut() {
-        assertThatThrownBy(() -> ConcurrencyCheck.stress(HandleSubject.class, Forgetful.class, 50))
+    void faultyCancellationIsDetected() {
+        assertThatThrownBy(() -> ConcurrencyCheck.stress(HandleSubject.class, FaultySpecification.class, 50))
                 .isInstanceOf(LincheckAssertionError.class);
     }
 
     /** A specification in which repeated cancellations all succeed. */
-    public static final class Forgetful extends HandleSpecification {
+    public static final class FaultySpecification extends HandleSpecification {
         @Override
         public boolean cancelQueued() {
             super.cancelQueued();

@@ -12,15 +12,15 @@ public class HandleSpecification {
     }
 
     public boolean cancelRunning() {
-        boolean cancels = !completed && !runningCancelled;
-        runningCancelled |= cancels;
-        return cancels;
+        boolean wasCancelled = !completed && !runningCancelled;
+        runningCancelled |= wasCancelled;
+        return wasCancelled;
     }
 
     public boolean cancelQueued() {
-        boolean cancels = !queuedCancelled;
+        boolean wasCancelled = !queuedCancelled;
         queuedCancelled = true;
-        return cancels;
+        return wasCancelled;
     }
 
     public OperationState running() {

@@ -14,7 +14,7 @@ public class HandleSubject {
 
     private final VirtualTime time = new VirtualTime();
     private final AtomicInteger settled = new AtomicInteger();
-    private final AtomicInteger told = new AtomicInteger();
+    private final AtomicInteger completedResults = new AtomicInteger();
     private final AtomicOperationExecutor executor = new OperationExecutorBuilder()
             .concurrency(3)
             .timeSource(time)
@@ -38,8 +38,8 @@ public class HandleSubject {
         running = executor.submit(io.coordination.operation.Operation.ofAsync("runs", context -> stage));
         queued = executor.submit(io.coordination.operation.Operation.of("queued", context -> "never")
                 .withKey("taken"));
-        running.result().whenComplete((result, failure) -> told.incrementAndGet());
-        queued.result().whenComplete((result, failure) -> told.incrementAndGet());
+        running.result().whenComplete((result, failure) -> completedResults.incrementAndGet());
+        queued.result().whenComplete((result, failure) -> completedResults.incrementAndGet());
     }
 
     /**
@@ -72,13 +72,13 @@ public class HandleSubject {
     }
 
     @Validate
-    public void eachIsToldAndSettledOnce() {
-        int over = (running.state() == OperationState.SETTLED ? 1 : 0)
+    public void eachHandleCompletesAndSettlesOnce() {
+        int expectedSettled = (running.state() == OperationState.SETTLED ? 1 : 0)
                 + (queued.state() == OperationState.SETTLED ? 1 : 0);
-        int done = (running.result().isDone() ? 1 : 0) + (queued.result().isDone() ? 1 : 0);
-        if (settled.get() != over || told.get() != done || done < over) {
+        int expectedResults = (running.result().isDone() ? 1 : 0) + (queued.result().isDone() ? 1 : 0);
+        if (settled.get() != expectedSettled || completedResults.get() != expectedResults || expectedResults < expectedSettled) {
             throw new IllegalStateException(
-                    "settled " + settled + " times, expected " + over + "; completed " + told + " results, expected " + done);
+                    "settled " + settled + " times, expected " + expectedSettled + "; completed " + completedResults + " results, expected " + expectedResults);
         }
     }
 }

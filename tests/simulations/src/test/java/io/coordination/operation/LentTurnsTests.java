@@ -43,7 +43,7 @@ class LentTurnsTests {
     }
 
     @Test
-    void anAsynchronousOneHoldsTheTurnThatWasLentToIt() throws Exception {
+    void asyncOperationHoldsLentTurn() throws Exception {
         OperationHandle<String> outer = executor.submit(Operation.of("outer", context -> {
             OperationHandle<String> async = submitAsync();
             OperationHandle<Boolean> other = executor.submit(Operation.of("other", inside -> log.add("other")));
@@ -56,14 +56,14 @@ class LentTurnsTests {
             return async.await();
         }));
         started.await();
-        assertNobodyElseComes(outer);
+        assertNothingElseRuns(outer);
         stage.complete("done");
         assertThat(outer.await()).isEqualTo("done");
         assertThat(log).startsWith("async is done").endsWith("other");
     }
 
     @Test
-    void aWaitThatGivesUpGoesOnWhenWhatItLentItsTurnToIsOver() throws Exception {
+    void timedOutWaitResumesOnlyAfterBorrowerFinishes() throws Exception {
         OperationHandle<?> outer = executor.submit(Operation.of("outer", context -> {
             OperationHandle<String> async = submitAsync();
             try {
@@ -77,7 +77,7 @@ class LentTurnsTests {
         OperationHandle<?> next = executor.submit(Operation.of("next", context -> log.add("next")));
         started.await();
         time.advance(Duration.ofSeconds(11));
-        assertNobodyElseComes(outer);
+        assertNothingElseRuns(outer);
         stage.complete("done");
         outer.settled().get();
         next.settled().get();
@@ -85,22 +85,22 @@ class LentTurnsTests {
     }
 
     @Test
-    void aWaitThatIsCancelledKeepsTheTurnForTheOneThatHasIt() throws Exception {
+    void cancelledWaitLeavesTurnWithBorrower() throws Exception {
         OperationHandle<?> outer =
                 executor.submit(Operation.of("outer", context -> submitAsync().await()));
         OperationHandle<?> next = executor.submit(Operation.of("next", context -> log.add("next")));
         started.await();
         assertThat(outer.cancel("no longer wanted")).isTrue();
         assertThatThrownBy(outer::await).isInstanceOf(OperationCancelledException.class);
-        assertNobodyElseComes(outer);
+        assertNothingElseRuns(outer);
         stage.complete("done");
         next.await();
         assertThat(log).containsExactly("async is done", "next");
     }
 
     @Test
-    void aTurnThatAHelperOfTheBodyLendsDoesNotKeepTheBodyFromBeingInterrupted() throws Exception {
-        CompletableFuture<String> heard = new CompletableFuture<>();
+    void bodyIsInterruptedWhileHelperThreadLendsTurn() throws Exception {
+        CompletableFuture<String> interruption = new CompletableFuture<>();
         OperationHandle<String> outer = executor.submit(Operation.of("outer", context -> {
             submitAsync();
             Thread helper = new Thread(() -> {
@@ -114,32 +114,32 @@ class LentTurnsTests {
             try {
                 new CountDownLatch(1).await();
             } catch (InterruptedException stop) {
-                heard.complete("interrupted");
+                interruption.complete("interrupted");
             }
             helper.join();
             return "left";
         }));
         started.await();
         outer.cancel("changed my mind");
-        assertThat(heard.get(30, TimeUnit.SECONDS)).isEqualTo("interrupted");
+        assertThat(interruption.get(30, TimeUnit.SECONDS)).isEqualTo("interrupted");
         stage.complete("done");
         outer.settled().get();
         assertThat(log).containsExactly("async is done", "never ran");
     }
 
     @Test
-    void oneThatIsBoundToItsCallerRunsThereInTheTurnLentToIt() throws Exception {
-        CountDownLatch waits = new CountDownLatch(1);
+    void callerBoundOperationRunsOnItsThreadInLentTurn() throws Exception {
+        CountDownLatch isWaiting = new CountDownLatch(1);
         CompletableFuture<Thread> ranOn = new CompletableFuture<>();
         OperationHandle<String> outer = executor.submit(Operation.of("outer", context -> {
-            waits.countDown();
+            isWaiting.countDown();
             while (executor.find("bound").isEmpty()) {
                 Thread.onSpinWait();
             }
             executor.find("bound").orElseThrow().result().get();
             return "after";
         }));
-        waits.await();
+        isWaiting.await();
         String bound = executor.execute(Operation.of("bound", context -> {
                     ranOn.complete(Thread.currentThread());
                     return outer.state().name();
@@ -151,7 +151,7 @@ class LentTurnsTests {
     }
 
     /** If the turn were free, another operation would have taken it immediately. */
-    private void assertNobodyElseComes(OperationHandle<?> outer) {
+    private void assertNothingElseRuns(OperationHandle<?> outer) {
         assertThatThrownBy(() -> outer.settled().get(200, TimeUnit.MILLISECONDS))
                 .isInstanceOf(TimeoutException.class);
         assertThat(log).isEmpty();

@@ -49,7 +49,7 @@ class LockedOperationTests {
     }
 
     @Test
-    void theLeaseIsHeldFromTheTurnThroughTheRollback() {
+    void leaseIsHeldDuringBodyAndRollback() {
         assertThatThrownBy(() -> executor.execute(Operation.<String>of("sell", context -> {
                             log.add("body " + locks.current().isPresent() + " " + held(context));
                             throw new IllegalStateException("sold out");
@@ -67,7 +67,7 @@ class LockedOperationTests {
     }
 
     @Test
-    void aLostLeaseCancelsTheBodyAndTheRollbackRunsUnderANewOne() throws Exception {
+    void lostLeaseCancelsBodyAndRollbackGetsNewLease() throws Exception {
         CountDownLatch inside = new CountDownLatch(1);
         AtomicReference<FencingToken> first = new AtomicReference<>();
         OperationHandle<String> handle = executor.submit(Operation.<String>of("sell", context -> {
@@ -95,7 +95,7 @@ class LockedOperationTests {
     }
 
     @Test
-    void aRollbackForWhichThereIsNoLeaseIsReportedAsNotDone() throws Exception {
+    void rollbackWithoutLeaseIsReportedAsFailed() throws Exception {
         CountDownLatch inside = new CountDownLatch(1);
         OperationHandle<String> handle = executor.submit(Operation.<String>of("sell", context -> {
                     inside.countDown();
@@ -121,7 +121,7 @@ class LockedOperationTests {
     }
 
     @Test
-    void aBusyLockIsAFailureOfWhichNothingIsUndone() throws Exception {
+    void busyLockFailsOperationWithoutRollback() throws Exception {
         Lease other = locks.acquire(SEAT, OPTIONS);
         OperationHandle<Boolean> handle = executor.submit(Operation.of("sell", context -> log.add("body"))
                 .withLock(SEAT, OPTIONS.withWaitAtMost(Duration.ZERO))
@@ -134,7 +134,7 @@ class LockedOperationTests {
     }
 
     @Test
-    void theLeaseOfANestedOneIsKeptAsLongAsItMayBeUndone() throws Exception {
+    void nestedLeaseIsKeptWhileRollbackIsPossible() throws Exception {
         executor.execute(Operation.of("outer", outer -> {
             outer.execute(Operation.of("inner", inner -> "inner")
                     .withLock(SEAT, OPTIONS)
@@ -150,9 +150,9 @@ class LockedOperationTests {
     }
 
     @Test
-    void anExecutorWithoutLocksSaysSo() {
-        try (AtomicOperationExecutor without = AtomicOperationExecutor.create()) {
-            assertThatThrownBy(() -> without.execute(
+    void executorWithoutLockManagerRejectsLocks() {
+        try (AtomicOperationExecutor executorWithoutLocks = AtomicOperationExecutor.create()) {
+            assertThatThrownBy(() -> executorWithoutLocks.execute(
                             Operation.of("sell", context -> "sold").withLock(SEAT, OPTIONS)))
                     .isInstanceOf(IllegalStateException.class)
                     .hasMessageContaining("sell")

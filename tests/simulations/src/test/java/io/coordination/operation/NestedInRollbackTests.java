@@ -30,19 +30,19 @@ class NestedInRollbackTests {
     }
 
     /** Returns an operation whose rollback runs another operation, which in turn runs a third. */
-    private Operation<String> undoneByOthers() {
+    private Operation<String> withNestedRollback() {
         return Operation.of("outer", context -> ops.waitForInterrupt())
                 .withTimeout(SECOND)
                 .withOptions(options -> options.withRollbackAttempts(1))
                 .withRollback(undo -> ops.executor.execute(Operation.of("undoes", context -> {
                     ops.log.add("undoes, cancelled " + context.isCancelled());
-                    return context.execute(ops.logs("undoes more"));
+                    return context.execute(ops.logging("undoes more"));
                 })));
     }
 
     @Test
-    void theyRunAfterATimeOut() throws Exception {
-        OperationHandle<String> outer = ops.submitAndEnter(undoneByOthers());
+    void nestedOperationsRunAfterTimeout() throws Exception {
+        OperationHandle<String> outer = ops.submitAndAwaitEntry(withNestedRollback());
         ops.time.advance(SECOND);
         assertThatThrownBy(outer::await).isInstanceOf(OperationTimeoutException.class);
         assertThat(report(outer).rollbackFailed()).isFalse();
@@ -50,21 +50,21 @@ class NestedInRollbackTests {
     }
 
     @Test
-    void theyRunAfterACancellation() throws Exception {
-        OperationHandle<String> outer = ops.submitAndEnter(undoneByOthers());
+    void nestedOperationsRunAfterCancellation() throws Exception {
+        OperationHandle<String> outer = ops.submitAndAwaitEntry(withNestedRollback());
         outer.cancel("changed my mind");
         assertThat(report(outer).rollbackFailed()).isFalse();
         assertThat(ops.log).containsExactly("undoes, cancelled false", "undoes more");
     }
 
     @Test
-    void theyRunOnWhenAnOperationIsCancelledThatIsUndoneBeforeARetry() throws Exception {
+    void cancellationDoesNotAffectRollbackBeforeRetry() throws Exception {
         AtomicBoolean wasCancelled = new AtomicBoolean();
-        OperationHandle<String> outer = ops.submitAndEnter(Operation.<String>of("outer", context -> {
-                    context.execute(ops.logs("step")
+        OperationHandle<String> outer = ops.submitAndAwaitEntry(Operation.<String>of("outer", context -> {
+                    context.execute(ops.logging("step")
                             .withOptions(options -> options.withRollbackAttempts(1))
                             .withRollback(undo -> ops.executor.execute(Operation.of("undoes", inside -> {
-                                String result = ops.stay();
+                                String result = ops.blockUntilReleased();
                                 wasCancelled.set(inside.isCancelled());
                                 return result;
                             }))));
@@ -73,16 +73,16 @@ class NestedInRollbackTests {
                 .withOptions(options -> options.withRetries(1, Duration.ZERO)));
         assertThat(outer.cancel("changed my mind")).isTrue();
         assertThatThrownBy(outer::await).isInstanceOf(OperationCancelledException.class);
-        ops.letGo();
+        ops.release();
         assertThat(report(outer).rollbackFailed()).isFalse();
         assertThat(wasCancelled).isFalse();
         assertThat(ops.log).containsExactly("step");
     }
 
     @Test
-    void aRollbackMayRunOthersAlsoBeforeARetry() throws Exception {
+    void rollbackBeforeRetryCanRunOperations() throws Exception {
         OperationHandle<Integer> outer = ops.executor.submit(Operation.of("outer", context -> {
-                    context.execute(ops.logs("step").withRollback(undo -> ops.executor.execute(ops.logs("undo step"))));
+                    context.execute(ops.logging("step").withRollback(undo -> ops.executor.execute(ops.logging("undo step"))));
                     if (context.attempt() == 1) {
                         throw new IllegalStateException("first attempt");
                     }
@@ -99,14 +99,14 @@ class NestedInRollbackTests {
     }
 
     @Test
-    void whatARollbackStartedIsOverBeforeTheTurnPassesOn() throws Exception {
+    void turnIsHeldUntilWorkStartedByRollbackEnds() throws Exception {
         CompletableFuture<String> stage = new CompletableFuture<>();
         Thread caller = new Thread(() -> {
             try {
                 ops.executor.start(fails("outer").withRollback(undo -> {
                     ops.executor.start(
                             Operation.ofAsync("nested", context -> stage).withTimeout(null));
-                    ops.enter();
+                    ops.signalEntry();
                 }));
             } catch (InterruptedException unexpected) {
                 throw new IllegalStateException(unexpected);
@@ -118,23 +118,23 @@ class NestedInRollbackTests {
             Thread.onSpinWait();
         }
         assertThat(caller.isAlive()).isTrue();
-        OperationHandle<Boolean> next = ops.executor.submit(ops.logs("next"));
+        OperationHandle<Boolean> next = ops.executor.submit(ops.logging("next"));
         assertThat(next.state()).isEqualTo(OperationState.QUEUED);
         stage.complete("done");
         assertThat(next.await()).isTrue();
     }
 
     @Test
-    void aRollbackWhoseTimeIsUpEndsWhatItStarted() throws Exception {
+    void rollbackTimeoutCancelsOperationsItStarted() throws Exception {
         CompletableFuture<String> stage = new CompletableFuture<>();
-        OperationHandle<String> outer = ops.submitAndEnter(fails("outer")
+        OperationHandle<String> outer = ops.submitAndAwaitEntry(fails("outer")
                 .withRollback(undo -> {
                     ops.executor.start(Operation.ofAsync("nested", context -> {
                                 context.onCancel(() -> stage.completeExceptionally(context.cancellation()));
                                 return stage;
                             })
                             .withTimeout(null));
-                    ops.enter();
+                    ops.signalEntry();
                 })
                 .withOptions(options -> options.withRollbackTimeout(SECOND)));
         ops.time.advance(SECOND);
@@ -145,8 +145,8 @@ class NestedInRollbackTests {
     }
 
     @Test
-    void aTimeOutReachesWhatRunsWithinARollback() throws Exception {
-        OperationHandle<String> outer = ops.submitAndEnter(fails("outer")
+    void timeoutAppliesToOperationInsideRollback() throws Exception {
+        OperationHandle<String> outer = ops.submitAndAwaitEntry(fails("outer")
                 .withRollback(undo -> ops.executor.execute(Operation.of("nested", context -> ops.waitForInterrupt())
                         .withTimeout(SECOND)))
                 .withOptions(options -> options.withRollbackAttempts(1)));

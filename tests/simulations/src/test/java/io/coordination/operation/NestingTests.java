@@ -33,8 +33,8 @@ class NestingTests {
     }
 
     @Test
-    void anIdIsFreeAgainInTheNextAttempt() throws Exception {
-        Operation<Boolean> nested = ops.logs("nested").withId("nested").withRollback(undo -> ops.log.add("undone"));
+    void nestedIdCanBeReusedInNextAttempt() throws Exception {
+        Operation<Boolean> nested = ops.logging("nested").withId("nested").withRollback(undo -> ops.log.add("undone"));
         OperationHandle<Boolean> outer = ops.executor.submit(Operation.of("outer", context -> {
                     context.execute(nested);
                     if (context.attempt() == 1) {
@@ -51,7 +51,7 @@ class NestingTests {
     }
 
     @Test
-    void oneThatFailsIsUndoneAtOnceAndTheOuterOneMayGoOn() throws Exception {
+    void failedNestedOperationIsRolledBackImmediately() throws Exception {
         OperationHandle<String> outer = ops.executor.submit(Operation.of("outer", context -> {
                     assertThatThrownBy(() -> context.execute(
                                     fails("nested").withRollback(undo -> ops.log.add("undone " + undo.reason()))))
@@ -66,8 +66,8 @@ class NestingTests {
     }
 
     @Test
-    void itsTimeEndsWithThatOfTheOuterOne() throws Exception {
-        OperationHandle<String> outer = ops.submitAndEnter(Operation.<String>of("outer", context -> {
+    void nestedTimeoutIsLimitedByOuterTimeout() throws Exception {
+        OperationHandle<String> outer = ops.submitAndAwaitEntry(Operation.<String>of("outer", context -> {
                     context.execute(Operation.of("nested", nested -> {
                                 ops.log.add("left " + nested.remaining().orElseThrow());
                                 return ops.waitForInterrupt();
@@ -83,8 +83,8 @@ class NestingTests {
     }
 
     @Test
-    void itsOwnTimeOutDoesNotInterruptTheOuterOne() throws Exception {
-        OperationHandle<Boolean> outer = ops.submitAndEnter(Operation.of("outer", context -> {
+    void nestedTimeoutDoesNotInterruptOuterOperation() throws Exception {
+        OperationHandle<Boolean> outer = ops.submitAndAwaitEntry(Operation.of("outer", context -> {
             OperationHandle<String> nested = context.start(
                     Operation.of("nested", inside -> ops.waitForInterrupt()).withTimeout(SECOND));
             assertThatThrownBy(nested::await).isInstanceOf(OperationTimeoutException.class);
@@ -95,12 +95,12 @@ class NestingTests {
     }
 
     @Test
-    void aTimeOutOfTheOuterOneStaysWithItWhenTheNestedOneHasLeft() throws Exception {
-        OperationHandle<String> outer = ops.submitAndEnter(Operation.<String>of("outer", context -> {
+    void outerTimeoutPersistsAfterNestedOperationEnds() throws Exception {
+        OperationHandle<String> outer = ops.submitAndAwaitEntry(Operation.<String>of("outer", context -> {
                     assertThatThrownBy(() -> context.execute(Operation.of("nested", inside -> ops.waitForInterrupt())))
                             .isInstanceOf(OperationCancelledException.class);
                     ops.log.add("interrupted " + Thread.currentThread().isInterrupted());
-                    assertThatThrownBy(() -> context.execute(ops.logs("too late")))
+                    assertThatThrownBy(() -> context.execute(ops.logging("too late")))
                             .isInstanceOf(OperationCancelledException.class)
                             .hasMessageContaining("outer");
                     return "late";
@@ -113,57 +113,57 @@ class NestingTests {
     }
 
     @Test
-    void itsKeyIsTakenUntilTheOutermostOneIsOver() throws Exception {
+    void nestedKeyIsHeldUntilOutermostOperationEnds() throws Exception {
         ops = new OperationsUnderTest(new OperationExecutorBuilder().concurrency(3));
-        OperationHandle<String> outer = ops.submitAndEnter(Operation.of("outer", context -> {
-            context.execute(ops.logs("nested").withKey("k"));
-            return ops.stay();
+        OperationHandle<String> outer = ops.submitAndAwaitEntry(Operation.of("outer", context -> {
+            context.execute(ops.logging("nested").withKey("k"));
+            return ops.blockUntilReleased();
         }));
-        OperationHandle<Boolean> other = ops.executor.submit(ops.logs("other").withKey("k"));
-        assertThat(ops.executor.submit(ops.logs("free")).await()).isTrue();
+        OperationHandle<Boolean> other = ops.executor.submit(ops.logging("other").withKey("k"));
+        assertThat(ops.executor.submit(ops.logging("free")).await()).isTrue();
         assertThat(other.state()).isEqualTo(OperationState.QUEUED);
-        ops.letGo();
+        ops.release();
         assertThat(outer.await()).isEqualTo("late");
         assertThat(other.await()).isTrue();
     }
 
     @Test
-    void whatDependsOnItBeginsAfterTheOutermostOneOnly() throws Exception {
+    void dependentStartsAfterOutermostOperationEnds() throws Exception {
         ops = new OperationsUnderTest(new OperationExecutorBuilder().concurrency(3));
-        OperationHandle<String> outer = ops.submitAndEnter(Operation.of("outer", context -> {
-            context.execute(ops.logs("nested").withId("nested"));
-            return ops.stay();
+        OperationHandle<String> outer = ops.submitAndAwaitEntry(Operation.of("outer", context -> {
+            context.execute(ops.logging("nested").withId("nested"));
+            return ops.blockUntilReleased();
         }));
-        OperationHandle<Boolean> after = ops.executor.submit(ops.logs("after").dependsOn("nested"));
+        OperationHandle<Boolean> after = ops.executor.submit(ops.logging("after").dependsOn("nested"));
         assertThat(after.state()).isEqualTo(OperationState.WAITING);
-        ops.letGo();
+        ops.release();
         assertThat(outer.await()).isEqualTo("late");
         assertThat(after.await()).isTrue();
     }
 
     @Test
-    void whatDependsOnItIsSkippedIfTheOutermostOneFails() throws Exception {
+    void dependentIsSkippedIfOutermostOperationFails() throws Exception {
         ops = new OperationsUnderTest(new OperationExecutorBuilder().concurrency(3));
-        OperationHandle<String> outer = ops.submitAndEnter(Operation.<String>of("outer", context -> {
-            context.execute(ops.logs("nested").withId("nested"));
-            ops.stay();
+        OperationHandle<String> outer = ops.submitAndAwaitEntry(Operation.<String>of("outer", context -> {
+            context.execute(ops.logging("nested").withId("nested"));
+            ops.blockUntilReleased();
             throw new IllegalStateException("late");
         }));
-        OperationHandle<Boolean> after = ops.executor.submit(ops.logs("after").dependsOn("nested"));
-        ops.letGo();
+        OperationHandle<Boolean> after = ops.executor.submit(ops.logging("after").dependsOn("nested"));
+        ops.release();
         assertThatThrownBy(outer::await).hasMessage("late");
         assertThatThrownBy(after::await).isInstanceOf(DependencyFailedException.class);
-        assertThat(ops.executor.submit(ops.logs("again").withId("nested")).await())
+        assertThat(ops.executor.submit(ops.logging("again").withId("nested")).await())
                 .isTrue();
     }
 
     @Test
-    void oneThatIsSkippedIsOverAndCannotBeCancelled() throws Exception {
+    void skippedNestedOperationCannotBeCancelled() throws Exception {
         assertThatThrownBy(() -> ops.executor.execute(fails("first").withId("first")))
                 .hasMessage("first broke");
         AtomicReference<OperationHandle<Boolean>> skipped = new AtomicReference<>();
         ops.executor.execute(Operation.of("outer", context -> {
-            skipped.set(context.start(ops.logs("nested").withId("nested").dependsOn("first")));
+            skipped.set(context.start(ops.logging("nested").withId("nested").dependsOn("first")));
             return "outer";
         }));
         assertThatThrownBy(skipped.get()::await).isInstanceOf(DependencyFailedException.class);
@@ -173,11 +173,11 @@ class NestingTests {
     }
 
     @Test
-    void aTurnIsLentToOneThatIsBoundToItsOwnThread() throws Exception {
+    void turnIsLentToCallerBoundOperation() throws Exception {
         AtomicReference<Thread> ran = new AtomicReference<>();
         CompletableFuture<OperationHandle<?>> bound = new CompletableFuture<>();
-        OperationHandle<String> lender = ops.submitAndEnter(Operation.of("lender", context -> {
-            ops.enter();
+        OperationHandle<String> lender = ops.submitAndAwaitEntry(Operation.of("lender", context -> {
+            ops.signalEntry();
             bound.get().result().get();
             return "lender";
         }));
@@ -202,10 +202,10 @@ class NestingTests {
     }
 
     @Test
-    void aTurnIsLentToNoneThatIsNotWaitedFor() throws Exception {
+    void turnIsLentOnlyToAwaitedOperation() throws Exception {
         ops.executor.execute(Operation.of("lender", context -> {
-            ops.executor.submit(ops.logs("urgent").withPriority(Priority.CRITICAL));
-            OperationHandle<Boolean> awaited = ops.executor.submit(ops.logs("awaited"));
+            ops.executor.submit(ops.logging("urgent").withPriority(Priority.CRITICAL));
+            OperationHandle<Boolean> awaited = ops.executor.submit(ops.logging("awaited"));
             awaited.settled().join();
             return ops.log.add("lender");
         }));
@@ -214,7 +214,7 @@ class NestingTests {
     }
 
     @Test
-    void aWaitWithALimitEndsInTime() throws Exception {
+    void timedWaitTimesOut() throws Exception {
         ops = new OperationsUnderTest(new OperationExecutorBuilder().concurrency(3));
         OperationHandle<String> occupies = ops.occupy();
         OperationHandle<String> waiter = ops.executor.submit(Operation.of("waiter", context -> {
@@ -226,10 +226,10 @@ class NestingTests {
     }
 
     @Test
-    void anInterruptForTheLenderDoesNotReachWhomItLendsTo() throws Exception {
-        OperationHandle<String> lender = ops.submitAndEnter(Operation.<String>of("lender", context -> {
+    void interruptOfLenderDoesNotReachBorrower() throws Exception {
+        OperationHandle<String> lender = ops.submitAndAwaitEntry(Operation.<String>of("lender", context -> {
                     OperationHandle<String> awaited = ops.executor.submit(
-                            Operation.of("awaited", inside -> ops.stay()).withTimeout(null));
+                            Operation.of("awaited", inside -> ops.blockUntilReleased()).withTimeout(null));
                     String result = awaited.await();
                     ops.log.add(
                             result + " interrupted " + Thread.currentThread().isInterrupted());
@@ -238,26 +238,26 @@ class NestingTests {
                 .withTimeout(SECOND));
         ops.time.advance(SECOND);
         assertThatThrownBy(lender::await).isInstanceOf(OperationTimeoutException.class);
-        ops.letGo();
+        ops.release();
         assertThat(report(lender).late()).isTrue();
         assertThat(ops.log).containsExactly("late interrupted true");
     }
 
     @Test
-    void nothingBeginsWithinABodyThatHasLeft() throws Exception {
-        AtomicReference<OperationContext> kept = new AtomicReference<>();
+    void nothingStartsInsideFinishedBody() throws Exception {
+        AtomicReference<OperationContext> outerContext = new AtomicReference<>();
         ops.executor.execute(Operation.of("outer", context -> {
-            kept.set(context);
+            outerContext.set(context);
             return "left";
         }));
-        assertThatThrownBy(() -> kept.get().start(ops.logs("late")))
+        assertThatThrownBy(() -> outerContext.get().start(ops.logging("late")))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("whose body has returned");
         assertThat(ops.log).isEmpty();
     }
 
     @Test
-    void moreThanTenThousandThatMayHaveToBeUndoneAreRefused() throws Exception {
+    void pendingNestedRollbacksAreLimitedToTenThousand() throws Exception {
         Operation<Integer> small = Operation.of("small", context -> 1).withRollback(undo -> ops.log.add("undone"));
         assertThatThrownBy(() -> ops.executor.execute(Operation.of("outer", context -> {
                             for (int i = 0; i < 10_000; i++) {
@@ -274,7 +274,7 @@ class NestingTests {
     }
 
     @Test
-    void twoOfOneKeyNeverRunBesideEachOther() throws Exception {
+    void nestedOperationsWithSameKeyNeverOverlap() throws Exception {
         CompletableFuture<Void> first = new CompletableFuture<>();
         CompletableFuture<Thread> body = new CompletableFuture<>();
         OperationHandle<String> outer = ops.executor.submit(Operation.of("outer", context -> {
@@ -283,7 +283,7 @@ class NestingTests {
             body.complete(Thread.currentThread());
             return context.execute(Operation.of("second", inside -> {
                         // A nested operation may have the same key as its enclosing operation
-                        inside.execute(ops.logs("within the second").withKey("key"));
+                        inside.execute(ops.logging("within the second").withKey("key"));
                         return "second";
                     })
                     .withKey("key"));
@@ -297,14 +297,14 @@ class NestingTests {
     }
 
     @Test
-    void aTurnIsNotLentToOneWhoseKeyIsAtWorkInIt() throws Exception {
+    void turnIsNotLentWhileBorrowersKeyIsInUse() throws Exception {
         CompletableFuture<Void> first = new CompletableFuture<>();
         CompletableFuture<Thread> body = new CompletableFuture<>();
         OperationHandle<Boolean> outer = ops.executor.submit(Operation.of("outer", context -> {
             context.start(Operation.ofAsync("first", inside -> first.thenRun(() -> ops.log.add("first is done")))
                     .withKey("key"));
             OperationHandle<Boolean> awaited =
-                    ops.executor.submit(ops.logs("awaited").withKey("key"));
+                    ops.executor.submit(ops.logging("awaited").withKey("key"));
             body.complete(Thread.currentThread());
             return awaited.await();
         }));

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class ObserversTests {
 
-    private final List<String> told = Collections.synchronizedList(new ArrayList<>());
+    private final List<String> events = Collections.synchronizedList(new ArrayList<>());
     private OperationsUnderTest ops = new OperationsUnderTest();
 
     @AfterEach
@@ -28,55 +28,55 @@ class ObserversTests {
     }
 
     /** A worker completes the futures of an operation before it notifies the observers. */
-    private void awaitTold(String beginning) throws InterruptedException {
-        while (List.copyOf(told).stream().noneMatch(event -> event.startsWith(beginning))) {
+    private void awaitEvent(String prefix) throws InterruptedException {
+        while (List.copyOf(events).stream().noneMatch(event -> event.startsWith(prefix))) {
             if (Thread.interrupted()) {
-                throw new InterruptedException("Expected an event starting with \"" + beginning + "\", but received " + told);
+                throw new InterruptedException("Expected an event starting with \"" + prefix + "\", but received " + events);
             }
             Thread.onSpinWait();
         }
     }
 
     /** Records every event. */
-    private final class Writer implements OperationObserver {
+    private final class RecordingObserver implements OperationObserver {
         @Override
         public void rejected(String name, OperationRejectedException refusal) {
-            told.add("rejected " + name + " " + refusal.reason());
+            events.add("rejected " + name + " " + refusal.reason());
         }
 
         @Override
         public void started(String id, String name, Priority priority, Duration waited) {
-            told.add("started " + name + " " + priority + " " + waited);
+            events.add("started " + name + " " + priority + " " + waited);
         }
 
         @Override
         public void abandoned(OperationStatus status) {
-            told.add("abandoned " + status.name() + " " + status.state());
+            events.add("abandoned " + status.name() + " " + status.state());
         }
 
         @Override
         public void rollbackAbandoned(RollbackReport soFar) {
-            told.add("rollback abandoned " + soFar.name() + " " + soFar.attempts() + " " + soFar.took());
+            events.add("rollback abandoned " + soFar.name() + " " + soFar.attempts() + " " + soFar.took());
         }
 
         @Override
         public void rolledBack(RollbackReport report) {
-            told.add("rolled back " + report.name());
+            events.add("rolled back " + report.name());
         }
 
         @Override
         public void settled(OperationReport report) {
-            told.add("settled " + report.name() + " " + report.outcome());
+            events.add("settled " + report.name() + " " + report.outcome());
         }
 
         @Override
         public void stalled(Duration since, List<OperationStatus> running) {
-            told.add("stalled " + since + " " + running.size());
+            events.add("stalled " + since + " " + running.size());
         }
     }
 
     /** Throws from its callbacks. */
-    private static final class Broken implements OperationObserver {
+    private static final class ThrowingObserver implements OperationObserver {
         @Override
         public void started(String id, String name, Priority priority, Duration waited) {
             throw new IllegalStateException("broken observer");
@@ -89,23 +89,23 @@ class ObserversTests {
     }
 
     @Test
-    void areToldInOrderOnceEach() throws Exception {
-        ops = new OperationsUnderTest(new OperationExecutorBuilder().observer(new Writer()));
-        OperationHandle<String> stubborn = ops.submitAndEnter(Operation.of("stubborn", context -> ops.stay())
+    void observersAreNotifiedOnceInOrder() throws Exception {
+        ops = new OperationsUnderTest(new OperationExecutorBuilder().observer(new RecordingObserver()));
+        OperationHandle<String> stubborn = ops.submitAndAwaitEntry(Operation.of("stubborn", context -> ops.blockUntilReleased())
                 .withTimeout(Duration.ofSeconds(1))
                 .withRollback(undo -> ops.log.add("undone")));
-        OperationHandle<Boolean> queued = ops.executor.submit(ops.logs("queued").withPriority(Priority.HIGH));
-        OperationHandle<Boolean> cancelled = ops.executor.submit(ops.logs("cancelled"));
+        OperationHandle<Boolean> queued = ops.executor.submit(ops.logging("queued").withPriority(Priority.HIGH));
+        OperationHandle<Boolean> cancelled = ops.executor.submit(ops.logging("cancelled"));
         cancelled.cancel("not wanted");
-        assertThatThrownBy(() -> ops.executor.submit(ops.logs("refused").dependsOn("nobody")))
+        assertThatThrownBy(() -> ops.executor.submit(ops.logging("refused").dependsOn("nobody")))
                 .isInstanceOf(OperationRejectedException.class);
         ops.time.advance(Duration.ofSeconds(10));
-        ops.letGo();
+        ops.release();
         report(stubborn);
         report(queued);
-        awaitTold("settled queued");
+        awaitEvent("settled queued");
         ops.close();
-        assertThat(told)
+        assertThat(events)
                 .containsExactly(
                         "started stubborn MEDIUM PT0S",
                         "settled cancelled CANCELLED",
@@ -118,19 +118,19 @@ class ObserversTests {
     }
 
     @Test
-    void areToldOfARollbackThatDoesNotLeave() throws Exception {
-        ops = new OperationsUnderTest(new OperationExecutorBuilder().observer(new Writer()));
-        OperationHandle<String> fails = ops.submitAndEnter(Operation.<String>of("fails", context -> {
-                    context.execute(ops.logs("step").withRollback(undo -> ops.stay()));
+    void observersAreNotifiedOfAbandonedRollback() throws Exception {
+        ops = new OperationsUnderTest(new OperationExecutorBuilder().observer(new RecordingObserver()));
+        OperationHandle<String> fails = ops.submitAndAwaitEntry(Operation.<String>of("fails", context -> {
+                    context.execute(ops.logging("step").withRollback(undo -> ops.blockUntilReleased()));
                     throw new IllegalStateException("broken");
                 })
                 .withOptions(options -> options.withCancelGrace(Duration.ofSeconds(5))));
         ops.time.advance(Duration.ofSeconds(35));
-        ops.letGo();
+        ops.release();
         report(fails);
-        awaitTold("settled fails");
+        awaitEvent("settled fails");
         ops.close();
-        assertThat(told)
+        assertThat(events)
                 .containsSubsequence(
                         "abandoned fails ABANDONED",
                         "rollback abandoned step 1 PT35S",
@@ -139,12 +139,12 @@ class ObserversTests {
     }
 
     @Test
-    void oneThatThrowsHarmsNeitherOperationsNorTheOthers() throws Exception {
+    void throwingObserverAffectsNothingElse() throws Exception {
         ops = new OperationsUnderTest(
-                new OperationExecutorBuilder().observer(new Broken()).observer(new Writer()));
-        assertThat(ops.executor.execute(ops.logs("first"))).isTrue();
-        assertThat(ops.executor.execute(ops.logs("second"))).isTrue();
-        assertThat(told)
+                new OperationExecutorBuilder().observer(new ThrowingObserver()).observer(new RecordingObserver()));
+        assertThat(ops.executor.execute(ops.logging("first"))).isTrue();
+        assertThat(ops.executor.execute(ops.logging("second"))).isTrue();
+        assertThat(events)
                 .containsExactly(
                         "started first MEDIUM PT0S",
                         "settled first SUCCEEDED",
@@ -153,7 +153,7 @@ class ObserversTests {
     }
 
     @Test
-    void surroundingsThatThrowHarmNoOperation() throws Exception {
+    void throwingSurroundingsDoNotFailOperations() throws Exception {
         List<Surrounding> broken = List.of(
                 () -> {
                     throw new IllegalStateException("cannot enter");
@@ -170,19 +170,19 @@ class ObserversTests {
         for (Surrounding surrounding : broken) {
             ops.close();
             ops = new OperationsUnderTest(new OperationExecutorBuilder().surroundings((id, operation) -> surrounding));
-            assertThat(ops.executor.execute(ops.logs("first"))).isTrue();
-            assertThat(ops.executor.submit(ops.logs("second")).await()).isTrue();
+            assertThat(ops.executor.execute(ops.logging("first"))).isTrue();
+            assertThat(ops.executor.submit(ops.logging("second")).await()).isTrue();
             assertThat(ops.executor.current()).isEmpty();
         }
         ops.close();
         ops = new OperationsUnderTest(new OperationExecutorBuilder().surroundings((id, operation) -> {
             throw new NoClassDefFoundError("cannot be created");
         }));
-        assertThat(ops.executor.execute(ops.logs("third"))).isTrue();
+        assertThat(ops.executor.execute(ops.logging("third"))).isTrue();
     }
 
     @Test
-    void surroundingsAreInPlaceAroundEachAttemptAndEachRollback() {
+    void surroundingsWrapEachAttemptAndRollback() {
         Surrounding surrounding = new Surrounding() {
             @Override
             public Scope enter() {
@@ -206,12 +206,12 @@ class ObserversTests {
     }
 
     @Test
-    void workersThatTakeNothingFailTheOperationAndPassTheTurnOn() throws Exception {
+    void rejectedWorkerFailsOperationAndFreesTurn() throws Exception {
         ops = new OperationsUnderTest(new OperationExecutorBuilder().workers(task -> {
             throw new RejectedExecutionException("no thread");
         }));
         OperationHandle<Boolean> handle =
-                ops.executor.submit(ops.logs("body").withRollback(undo -> ops.log.add("undone")));
+                ops.executor.submit(ops.logging("body").withRollback(undo -> ops.log.add("undone")));
         assertThatThrownBy(handle::await)
                 .isInstanceOf(RejectedExecutionException.class)
                 .hasMessage("no thread");
@@ -219,44 +219,44 @@ class ObserversTests {
         assertThat(report.outcome()).isEqualTo(OperationOutcome.FAILED);
         assertThat(report.body()).isEqualTo(BodyOutcome.NOT_STARTED);
         assertThat(ops.log).isEmpty();
-        assertThat(ops.executor.execute(ops.logs("next"))).isTrue();
+        assertThat(ops.executor.execute(ops.logging("next"))).isTrue();
     }
 
     @Test
-    void workersThatCannotMakeAThreadFailTheOperationAndPassTheTurnOn() throws Exception {
+    void threadCreationErrorFailsOperationAndFreesTurn() throws Exception {
         ops = new OperationsUnderTest(new OperationExecutorBuilder().workers(task -> {
             throw new InternalError("unable to create native thread");
         }));
-        OperationHandle<Boolean> handle = ops.executor.submit(ops.logs("body"));
+        OperationHandle<Boolean> handle = ops.executor.submit(ops.logging("body"));
         assertThatThrownBy(handle::await).isInstanceOf(InternalError.class);
-        assertThat(ops.executor.execute(ops.logs("next"))).isTrue();
+        assertThat(ops.executor.execute(ops.logging("next"))).isTrue();
     }
 
     /** With concurrency and keys, there can be free slots that no queued operation is able to use. */
     @Test
-    void aStallIsToldAlsoIfThereAreSlotsThatNobodyCanHave() throws Exception {
+    void stallIsReportedDespiteUnusableFreeSlots() throws Exception {
         ops = new OperationsUnderTest(
-                new OperationExecutorBuilder().concurrency(3).observer(new Writer()));
-        ops.submitAndEnter(
-                Operation.of("holds", context -> ops.stay()).withKey("k").withTimeout(null));
-        ops.executor.submit(ops.logs("wants").withKey("k"));
+                new OperationExecutorBuilder().concurrency(3).observer(new RecordingObserver()));
+        ops.submitAndAwaitEntry(
+                Operation.of("holds", context -> ops.blockUntilReleased()).withKey("k").withTimeout(null));
+        ops.executor.submit(ops.logging("wants").withKey("k"));
         ops.time.advance(Duration.ofSeconds(59));
-        assertThat(told).containsExactly("started holds MEDIUM PT0S");
+        assertThat(events).containsExactly("started holds MEDIUM PT0S");
         ops.time.advance(Duration.ofMinutes(10));
-        assertThat(told).containsExactly("started holds MEDIUM PT0S", "stalled PT1M 1");
+        assertThat(events).containsExactly("started holds MEDIUM PT0S", "stalled PT1M 1");
     }
 
     @Test
-    void thatOneRunsForLongIsNoStallBeforeAnotherOneHasBeenQueuedForAsLong() throws Exception {
-        ops = new OperationsUnderTest(new OperationExecutorBuilder().observer(new Writer()));
+    void longRunningOperationAloneIsNotAStall() throws Exception {
+        ops = new OperationsUnderTest(new OperationExecutorBuilder().observer(new RecordingObserver()));
         ops.occupy();
-        ops.executor.submit(ops.logs("waits").dependsOn("occupies"));
+        ops.executor.submit(ops.logging("waits").dependsOn("occupies"));
         ops.time.advance(Duration.ofMinutes(10));
-        OperationHandle<?> queued = ops.executor.submit(ops.logs("queued"));
+        OperationHandle<?> queued = ops.executor.submit(ops.logging("queued"));
         ops.time.advance(Duration.ofSeconds(59));
-        assertThat(told).containsExactly("started occupies MEDIUM PT0S");
+        assertThat(events).containsExactly("started occupies MEDIUM PT0S");
         queued.cancel("not wanted");
         ops.time.advance(Duration.ofMinutes(10));
-        assertThat(told).containsExactly("started occupies MEDIUM PT0S", "settled queued CANCELLED");
+        assertThat(events).containsExactly("started occupies MEDIUM PT0S", "settled queued CANCELLED");
     }
 }

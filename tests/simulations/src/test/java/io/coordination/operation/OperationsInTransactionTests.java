@@ -36,9 +36,9 @@ class OperationsInTransactionTests {
         locks.close();
     }
 
-    private Operation<Boolean> charge(String what) {
-        return ops.logs("charge " + what)
-                .withRollback(context -> ops.log.add("refund " + what + ", " + context.reason()));
+    private Operation<Boolean> charge(String item) {
+        return ops.logging("charge " + item)
+                .withRollback(context -> ops.log.add("refund " + item + ", " + context.reason()));
     }
 
     private static <T> Operation<T> fails(Operation<T> operation) {
@@ -59,12 +59,12 @@ class OperationsInTransactionTests {
     }
 
     @Test
-    void othersHaveTheKeyWhenTheTransactionHasEnded() throws Exception {
+    void keyIsHeldUntilTransactionEnds() throws Exception {
         List<OperationHandle<Boolean>> others = new ArrayList<>();
         transaction.commit(() -> {
-            ops.executor.execute(ops.logs("mine").withKey("account"));
-            others.add(ops.executor.submit(ops.logs("other").withKey("account")));
-            ops.executor.submit(ops.logs("of another key").withKey("else")).await();
+            ops.executor.execute(ops.logging("mine").withKey("account"));
+            others.add(ops.executor.submit(ops.logging("other").withKey("account")));
+            ops.executor.submit(ops.logging("of another key").withKey("else")).await();
             ops.log.add("rest");
         });
         others.get(0).await();
@@ -73,36 +73,36 @@ class OperationsInTransactionTests {
     }
 
     @Test
-    void theTransactionItselfHasItsKeysIdsAndResultsAtOnce() throws Exception {
+    void transactionCanReuseItsOwnKeysAndIds() throws Exception {
         transaction.commit(() -> {
-            Operation<Boolean> first = ops.logs("first").withKey("a").withId("1");
+            Operation<Boolean> first = ops.logging("first").withKey("a").withId("1");
             ops.executor.execute(first);
             ops.executor.execute(first);
-            ops.executor.execute(ops.logs("second").withKey("a").dependsOn("1"));
+            ops.executor.execute(ops.logging("second").withKey("a").dependsOn("1"));
             ops.executor.execute(Operation.of(
                             "outer",
-                            context -> context.execute(ops.logs("nested")
+                            context -> context.execute(ops.logging("nested")
                                     .withKey("a")
                                     .dependsOn("1")
                                     .withId("2")))
                     .withKey("b"));
-            ops.executor.execute(ops.logs("last").withKey("b").dependsOn("2"));
+            ops.executor.execute(ops.logging("last").withKey("b").dependsOn("2"));
             transaction.commit(
-                    () -> ops.executor.execute(ops.logs("in a new one").withKey("a")));
+                    () -> ops.executor.execute(ops.logging("in a new one").withKey("a")));
         });
         assertThat(ops.log).containsExactly("first", "first", "second", "nested", "last", "in a new one");
         assertThat(ops.executor.operations()).isEmpty();
     }
 
     @Test
-    void whatFailsIsUndoneAfterTheTransactionTheLastOneFirst() throws Exception {
-        for (boolean stays : new boolean[] {true, false}) {
+    void failuresAreRolledBackAfterTransactionInReverse() throws Exception {
+        for (boolean commits : new boolean[] {true, false}) {
             ops.log.clear();
             CallersTransaction.Body body = () -> {
                 executeAndCatch(fails(charge("a")));
                 executeAndCatch(fails(charge("b")));
             };
-            if (stays) {
+            if (commits) {
                 transaction.commit(body);
             } else {
                 transaction.rollBack(body);
@@ -119,7 +119,7 @@ class OperationsInTransactionTests {
     }
 
     @Test
-    void whatSucceedsIsUndoneIfTheTransactionIsRolledBack() throws Exception {
+    void successIsUndoneIfTransactionRollsBack() throws Exception {
         List<OperationHandle<Boolean>> handles = new ArrayList<>();
         transaction.rollBack(() -> {
             handles.add(ops.executor.start(charge("a")));
@@ -139,7 +139,7 @@ class OperationsInTransactionTests {
     }
 
     @Test
-    void whatRanWithinAnOperationThatFailsIsUndoneWithIt() throws Exception {
+    void nestedOperationIsUndoneWithFailingOuterOperation() throws Exception {
         transaction.commit(() ->
                 executeAndCatch(fails(Operation.of("outer", context -> context.execute(charge("within")))
                         .withRollback(context -> {}))));
@@ -159,34 +159,34 @@ class OperationsInTransactionTests {
     }
 
     @Test
-    void whatHasNothingToHoldOrToUndoIsOverAtOnce() throws Exception {
+    void operationWithNothingToHoldSettlesImmediately() throws Exception {
         transaction.commit(() -> {
             OperationHandle<Boolean> first =
-                    ops.executor.start(ops.logs("first").withKey("account"));
-            assertThat(ops.executor.start(ops.logs("next").withKey("account")).state())
+                    ops.executor.start(ops.logging("first").withKey("account"));
+            assertThat(ops.executor.start(ops.logging("next").withKey("account")).state())
                     .isEqualTo(OperationState.SETTLED);
             assertThat(first.state()).isEqualTo(OperationState.RUNNING);
         });
     }
 
     @Test
-    void twoTransactionsThatWantEachOthersKeysAreToldSo() throws Exception {
-        CyclicBarrier bothHaveOne = new CyclicBarrier(2);
+    void transactionsWaitingForEachOthersKeysDeadlock() throws Exception {
+        CyclicBarrier barrier = new CyclicBarrier(2);
         List<CompletableFuture<String>> both =
-                List.of(takesBoth("a", "b", bothHaveOne), takesBoth("b", "a", bothHaveOne));
+                List.of(acquireBothKeys("a", "b", barrier), acquireBothKeys("b", "a", barrier));
         assertThat(both)
                 .extracting(CompletableFuture::join)
                 .containsExactlyInAnyOrder("done", "OperationDeadlockException");
     }
 
-    private CompletableFuture<String> takesBoth(String first, String second, CyclicBarrier bothHaveOne) {
+    private CompletableFuture<String> acquireBothKeys(String first, String second, CyclicBarrier barrier) {
         CompletableFuture<String> outcome = new CompletableFuture<>();
         new Thread(() -> {
                     try {
                         transaction.commit(() -> {
-                            ops.executor.execute(ops.logs("first").withKey(first));
-                            bothHaveOne.await();
-                            ops.executor.execute(ops.logs("second").withKey(second));
+                            ops.executor.execute(ops.logging("first").withKey(first));
+                            barrier.await();
+                            ops.executor.execute(ops.logging("second").withKey(second));
                         });
                         outcome.complete("done");
                     } catch (Exception e) {
@@ -198,11 +198,11 @@ class OperationsInTransactionTests {
     }
 
     @Test
-    void aSubmittedOperationThatNeedsTheKeyRunsWhileTheTransactionWaitsForIt() throws Exception {
+    void awaitedOperationCanUseTransactionsKey() throws Exception {
         transaction.commit(() -> {
-            ops.executor.execute(ops.logs("mine").withKey("account"));
+            ops.executor.execute(ops.logging("mine").withKey("account"));
             OperationHandle<Boolean> other =
-                    ops.executor.submit(ops.logs("other").withKey("account"));
+                    ops.executor.submit(ops.logging("other").withKey("account"));
             other.await();
             assertThatExceptionOfType(OperationDeadlockException.class)
                     .isThrownBy(() -> other.settled().join());
@@ -212,7 +212,7 @@ class OperationsInTransactionTests {
     }
 
     @Test
-    void aStageIsWaitedForAndSoIsTheTransaction() throws Exception {
+    void keyIsHeldUntilStageAndTransactionEnd() throws Exception {
         CompletableFuture<String> work = new CompletableFuture<>();
         List<OperationHandle<String>> handles = new ArrayList<>();
         transaction.commit(() -> {
@@ -223,7 +223,7 @@ class OperationsInTransactionTests {
                             .withKey("other"))
                     .await();
         });
-        OperationHandle<Boolean> next = ops.executor.submit(ops.logs("next").withKey("account"));
+        OperationHandle<Boolean> next = ops.executor.submit(ops.logging("next").withKey("account"));
         assertThat(next.state()).isEqualTo(OperationState.QUEUED);
         work.complete("done");
         assertThat(handles.get(0).await()).isEqualTo("done");
@@ -231,7 +231,7 @@ class OperationsInTransactionTests {
     }
 
     @Test
-    void aStageIsToEndWhenTheTransactionIsRolledBack() throws Exception {
+    void stageIsCancelledWhenTransactionRollsBack() throws Exception {
         CompletableFuture<String> work = new CompletableFuture<>();
         List<OperationHandle<String>> handles = new ArrayList<>();
         transaction.rollBack(() -> handles.add(ops.executor.start(Operation.ofAsync("slow", context -> {
@@ -247,17 +247,17 @@ class OperationsInTransactionTests {
     }
 
     @Test
-    void aLockIsHeldUntilTheTransactionHasEnded() throws Exception {
+    void lockIsHeldUntilTransactionEnds() throws Exception {
         transaction.commit(() -> {
-            ops.executor.execute(ops.logs("locked").withLock(Resource.named("seat"), LockOptions.defaults()));
+            ops.executor.execute(ops.logging("locked").withLock(Resource.named("seat"), LockOptions.defaults()));
             assertThat(locks.locks()).hasSize(1);
         });
         assertThat(locks.locks()).isEmpty();
     }
 
     @Test
-    void oneThatTookTooLongIsUndoneAfterTheTransactionToo() throws Exception {
-        List<String> during = new ArrayList<>();
+    void timedOutOperationIsRolledBackAfterTransaction() throws Exception {
+        List<String> logDuringTransaction = new ArrayList<>();
         CompletableFuture<Void> timer = CompletableFuture.runAsync(() -> {
             try {
                 ops.awaitEntry();
@@ -273,15 +273,15 @@ class OperationsInTransactionTests {
                             .withTimeout(SECOND)
                             .withRollback(context -> ops.log.add("undone"))));
             timer.join();
-            during.addAll(ops.log);
+            logDuringTransaction.addAll(ops.log);
         });
-        ops.executor.execute(ops.logs("next").withKey("account"));
-        assertThat(during).isEmpty();
+        ops.executor.execute(ops.logging("next").withKey("account"));
+        assertThat(logDuringTransaction).isEmpty();
         assertThat(ops.log).containsExactly("undone", "next");
     }
 
     @Test
-    void whatWaitsForATransactionOutlivesTheExecutor() throws Exception {
+    void operationAwaitingTransactionOutlivesExecutor() throws Exception {
         transaction.rollBack(() -> {
             ops.executor.execute(charge("a"));
             CompletableFuture<?> ended = ops.executor.shutDown();

@@ -17,8 +17,8 @@ final class OperationsUnderTest implements AutoCloseable {
     final VirtualTime time;
     final List<String> log = Collections.synchronizedList(new ArrayList<>());
     final AtomicOperationExecutor executor;
-    private final CountDownLatch leave = new CountDownLatch(1);
-    private final Semaphore inside = new Semaphore(0);
+    private final CountDownLatch released = new CountDownLatch(1);
+    private final Semaphore entered = new Semaphore(0);
 
     OperationsUnderTest() {
         this(new OperationExecutorBuilder());
@@ -34,23 +34,23 @@ final class OperationsUnderTest implements AutoCloseable {
     }
 
     /** Releases all blocked bodies. */
-    void letGo() {
-        leave.countDown();
+    void release() {
+        released.countDown();
     }
 
     /** Blocks until released or interrupted. */
-    void awaitGo() throws InterruptedException {
-        leave.await();
+    void awaitRelease() throws InterruptedException {
+        released.await();
     }
 
     /** Blocks until released, ignoring interrupts. */
-    String stay() {
-        inside.release();
+    String blockUntilReleased() {
+        entered.release();
         while (true) {
             try {
-                leave.await();
+                released.await();
                 return "late";
-            } catch (InterruptedException heard) {
+            } catch (InterruptedException ignored) {
                 log.add("interrupted");
             }
         }
@@ -58,20 +58,20 @@ final class OperationsUnderTest implements AutoCloseable {
 
     /** Blocks until interrupted. */
     String waitForInterrupt() throws InterruptedException {
-        inside.release();
+        entered.release();
         new CountDownLatch(1).await();
         return "never";
     }
 
-    Operation<Boolean> logs(String name) {
+    Operation<Boolean> logging(String name) {
         return Operation.of(name, context -> log.add(name));
     }
 
     /** Occupies a slot with an operation that blocks until it is released or cancelled. */
     OperationHandle<String> occupy() throws InterruptedException {
-        return submitAndEnter(Operation.of("occupies", context -> {
-                    inside.release();
-                    leave.await();
+        return submitAndAwaitEntry(Operation.of("occupies", context -> {
+                    entered.release();
+                    released.await();
                     return "done";
                 })
                 .withId("occupies")
@@ -79,22 +79,22 @@ final class OperationsUnderTest implements AutoCloseable {
     }
 
     /** Signals that a body or rollback has started. */
-    void enter() {
-        inside.release();
+    void signalEntry() {
+        entered.release();
     }
 
     /** Waits until a body or rollback has signaled that it started. */
     void awaitEntry() throws InterruptedException {
-        inside.acquire();
+        entered.acquire();
     }
 
     /** Whether a body or rollback has signaled that it started. Consumes the signal. */
     boolean hasEntered() {
-        return inside.tryAcquire();
+        return entered.tryAcquire();
     }
 
     /** Submits an operation and waits until its body signals that it has started. */
-    <T> OperationHandle<T> submitAndEnter(Operation<T> operation) throws InterruptedException {
+    <T> OperationHandle<T> submitAndAwaitEntry(Operation<T> operation) throws InterruptedException {
         OperationHandle<T> handle = executor.submit(operation);
         awaitEntry();
         return handle;
@@ -113,7 +113,7 @@ final class OperationsUnderTest implements AutoCloseable {
     /** Releases blocked operations and closes the executor. */
     @Override
     public void close() {
-        letGo();
+        release();
         executor.close();
     }
 }

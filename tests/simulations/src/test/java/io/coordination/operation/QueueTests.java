@@ -27,7 +27,7 @@ class QueueTests {
         ops.close();
     }
 
-    private static OperationExecutorBuilder waitsForRoom() {
+    private static OperationExecutorBuilder waitingWhenFull() {
         return new OperationExecutorBuilder()
                 .queueCapacity(1)
                 .reservedForCritical(0)
@@ -36,12 +36,12 @@ class QueueTests {
     }
 
     /** Submits the operation on a separate thread, and returns once that thread is waiting for capacity. */
-    private Thread submitWaiting(Operation<?> operation, CompletableFuture<Object> told) {
+    private Thread submitWaiting(Operation<?> operation, CompletableFuture<Object> outcome) {
         Thread submitter = new Thread(() -> {
             try {
-                told.complete(ops.executor.submit(operation));
+                outcome.complete(ops.executor.submit(operation));
             } catch (OperationRejectedException refused) {
-                told.complete(refused.reason() + " interrupted "
+                outcome.complete(refused.reason() + " interrupted "
                         + Thread.currentThread().isInterrupted());
             }
         });
@@ -60,14 +60,14 @@ class QueueTests {
     }
 
     @Test
-    void theTimeOfOneThatWaitedForRoomBeginsWithItsTurn() throws Exception {
-        ops = new OperationsUnderTest(waitsForRoom().concurrency(3));
-        ops.executor.submit(ops.logs("before").withId("before")).await();
-        ops.executor.submit(Operation.of("holds the key", context -> ops.stay())
+    void timeoutExcludesTheWaitForCapacity() throws Exception {
+        ops = new OperationsUnderTest(waitingWhenFull().concurrency(3));
+        ops.executor.submit(ops.logging("before").withId("before")).await();
+        ops.executor.submit(Operation.of("holds the key", context -> ops.blockUntilReleased())
                 .withKey("k")
                 .withTimeout(null));
-        OperationHandle<?> queued = ops.executor.submit(ops.logs("queued").withKey("k"));
-        CompletableFuture<Object> told = new CompletableFuture<>();
+        OperationHandle<?> queued = ops.executor.submit(ops.logging("queued").withKey("k"));
+        CompletableFuture<Object> outcome = new CompletableFuture<>();
         submitWaiting(
                 Operation.of(
                                 "waited",
@@ -75,10 +75,10 @@ class QueueTests {
                                         "left " + context.remaining().orElseThrow()))
                         .dependsOn("before")
                         .withTimeout(SECOND),
-                told);
+                outcome);
         ops.time.advance(Duration.ofMinutes(5));
         queued.cancel("frees capacity");
-        assertThat(told.get(30, TimeUnit.SECONDS))
+        assertThat(outcome.get(30, TimeUnit.SECONDS))
                 .isInstanceOfSatisfying(
                         OperationHandle.class,
                         handle -> assertThat(handle.result().join()).isEqualTo(true));
@@ -86,65 +86,65 @@ class QueueTests {
     }
 
     @Test
-    void whoWaitsForRoomMayBeInterrupted() throws Exception {
-        ops = new OperationsUnderTest(waitsForRoom());
+    void waitForCapacityCanBeInterrupted() throws Exception {
+        ops = new OperationsUnderTest(waitingWhenFull());
         ops.occupy();
-        ops.executor.submit(ops.logs("queued"));
-        CompletableFuture<Object> told = new CompletableFuture<>();
-        submitWaiting(ops.logs("too many"), told).interrupt();
-        assertThat(told.get(30, TimeUnit.SECONDS)).isEqualTo("QUEUE_FULL interrupted true");
+        ops.executor.submit(ops.logging("queued"));
+        CompletableFuture<Object> outcome = new CompletableFuture<>();
+        submitWaiting(ops.logging("too many"), outcome).interrupt();
+        assertThat(outcome.get(30, TimeUnit.SECONDS)).isEqualTo("QUEUE_FULL interrupted true");
     }
 
     @Test
-    void anIdIsRememberedForItsTime() throws Exception {
+    void idIsRetainedForTheConfiguredTime() throws Exception {
         ops = new OperationsUnderTest(new OperationExecutorBuilder().remember(10, HOUR));
-        report(ops.executor.submit(ops.logs("first").withId("first")));
+        report(ops.executor.submit(ops.logging("first").withId("first")));
         ops.time.advance(HOUR);
-        assertThat(ops.executor.submit(ops.logs("in time").dependsOn("first")).await())
+        assertThat(ops.executor.submit(ops.logging("in time").dependsOn("first")).await())
                 .isTrue();
         ops.time.advance(Duration.ofNanos(1));
-        assertReason(ops.logs("too late").dependsOn("first"), Reason.UNKNOWN_DEPENDENCY);
+        assertReason(ops.logging("too late").dependsOn("first"), Reason.UNKNOWN_DEPENDENCY);
     }
 
     @Test
-    void theOldestIdsAreForgottenFirst() throws Exception {
+    void oldestIdsAreEvictedFirst() throws Exception {
         ops = new OperationsUnderTest(new OperationExecutorBuilder().remember(2, HOUR));
         for (String id : new String[] {"a", "b", "c"}) {
-            report(ops.executor.submit(ops.logs(id).withId(id)));
+            report(ops.executor.submit(ops.logging(id).withId(id)));
         }
         assertThat(ops.executor.counts().remembered()).isEqualTo(2);
-        assertReason(ops.logs("on a").dependsOn("a"), Reason.UNKNOWN_DEPENDENCY);
-        assertThat(ops.executor.submit(ops.logs("on b").dependsOn("b", "c")).await())
+        assertReason(ops.logging("on a").dependsOn("a"), Reason.UNKNOWN_DEPENDENCY);
+        assertThat(ops.executor.submit(ops.logging("on b").dependsOn("b", "c")).await())
                 .isTrue();
     }
 
     @Test
-    void anIdOfItsOwnIsRememberedIfItIsAskedForBeforeOrAfterTheEnd() throws Exception {
-        report(ops.executor.submit(ops.logs("id not read")));
+    void generatedIdIsRetainedOnlyIfItWasRead() throws Exception {
+        report(ops.executor.submit(ops.logging("id not read")));
         assertThat(ops.executor.counts().remembered()).isZero();
-        OperationHandle<Boolean> first = ops.executor.submit(ops.logs("first"));
+        OperationHandle<Boolean> first = ops.executor.submit(ops.logging("first"));
         report(first);
         OperationHandle<String> second = ops.occupy();
-        OperationHandle<Boolean> after = ops.executor.submit(ops.logs("after").dependsOn(first.id(), second.id()));
-        ops.letGo();
+        OperationHandle<Boolean> after = ops.executor.submit(ops.logging("after").dependsOn(first.id(), second.id()));
+        ops.release();
         assertThat(after.await()).isTrue();
         assertThat(ops.executor
-                        .submit(ops.logs("later").dependsOn(first.id(), second.id()))
+                        .submit(ops.logging("later").dependsOn(first.id(), second.id()))
                         .await())
                 .isTrue();
     }
 
     @Test
-    void oneSlotIsKeptForCriticalOnes() throws Exception {
+    void oneSlotIsReservedForCriticalOperations() throws Exception {
         ops = new OperationsUnderTest(new OperationExecutorBuilder().concurrency(2));
         ops.occupy();
-        OperationHandle<Boolean> high = ops.executor.submit(ops.logs("high").withPriority(Priority.HIGH));
+        OperationHandle<Boolean> high = ops.executor.submit(ops.logging("high").withPriority(Priority.HIGH));
         assertThat(ops.executor
-                        .submit(ops.logs("critical").withPriority(Priority.CRITICAL))
+                        .submit(ops.logging("critical").withPriority(Priority.CRITICAL))
                         .await())
                 .isTrue();
         assertThat(high.state()).isEqualTo(OperationState.QUEUED);
-        ops.letGo();
+        ops.release();
         assertThat(high.await()).isTrue();
     }
 
@@ -152,81 +152,81 @@ class QueueTests {
     void withoutAgingPrioritiesAreStrict() throws Exception {
         ops = new OperationsUnderTest(new OperationExecutorBuilder().agingInterval(Duration.ZERO));
         ops.occupy();
-        OperationHandle<?> low = ops.executor.submit(ops.logs("low").withPriority(Priority.LOW));
+        OperationHandle<?> low = ops.executor.submit(ops.logging("low").withPriority(Priority.LOW));
         ops.time.advance(Duration.ofDays(100));
-        ops.executor.submit(ops.logs("medium"));
-        ops.executor.submit(ops.logs("high").withPriority(Priority.HIGH));
-        ops.letGo();
+        ops.executor.submit(ops.logging("medium"));
+        ops.executor.submit(ops.logging("high").withPriority(Priority.HIGH));
+        ops.release();
         report(low);
         assertThat(ops.log).containsExactly("high", "medium", "low");
     }
 
     @Test
-    void whatOthersDependOnIsAsUrgentAsTheMostUrgentOfThem() throws Exception {
+    void dependencyInheritsTheHighestDependentPriority() throws Exception {
         ops.occupy();
-        ops.executor.submit(ops.logs("first").withId("first").withPriority(Priority.LOW));
-        ops.executor.submit(ops.logs("medium"));
+        ops.executor.submit(ops.logging("first").withId("first").withPriority(Priority.LOW));
+        ops.executor.submit(ops.logging("medium"));
         OperationHandle<?> critical =
-                ops.executor.submit(ops.logs("critical").dependsOn("first").withPriority(Priority.CRITICAL));
-        OperationHandle<?> low = ops.executor.submit(ops.logs("low").withPriority(Priority.LOW));
+                ops.executor.submit(ops.logging("critical").dependsOn("first").withPriority(Priority.CRITICAL));
+        OperationHandle<?> low = ops.executor.submit(ops.logging("low").withPriority(Priority.LOW));
         assertThat(ops.executor.operations())
                 .extracting(OperationStatus::name)
                 .containsExactly("occupies", "first", "medium", "low", "critical");
-        ops.letGo();
+        ops.release();
         report(critical);
         report(low);
         assertThat(ops.log).containsExactly("first", "critical", "medium", "low");
     }
 
     @Test
-    void aCriticalOneMakesRoomForNoneAndEvictsTheLeastUrgent() throws Exception {
+    void criticalOperationEvictsOthersButIsNeverEvicted() throws Exception {
         ops = new OperationsUnderTest(new OperationExecutorBuilder()
                 .queueCapacity(1)
                 .reservedForCritical(0)
                 .whenFull(WhenFull.EVICT_LOWEST));
         ops.occupy();
-        OperationHandle<?> high = ops.executor.submit(ops.logs("high").withPriority(Priority.HIGH));
-        OperationHandle<?> critical = ops.executor.submit(ops.logs("critical").withPriority(Priority.CRITICAL));
+        OperationHandle<?> high = ops.executor.submit(ops.logging("high").withPriority(Priority.HIGH));
+        OperationHandle<?> critical = ops.executor.submit(ops.logging("critical").withPriority(Priority.CRITICAL));
         assertThat(report(high).outcome()).isEqualTo(OperationOutcome.EVICTED);
-        assertReason(ops.logs("also critical").withPriority(Priority.CRITICAL), Reason.QUEUE_FULL);
+        assertReason(ops.logging("also critical").withPriority(Priority.CRITICAL), Reason.QUEUE_FULL);
         assertThat(critical.state()).isEqualTo(OperationState.QUEUED);
     }
 
     @Test
-    void allOfABatchJoinOrReplaceAsTheySay() throws Exception {
+    void batchHonorsTheDuplicatePolicyOfEachOperation() throws Exception {
         ops.occupy();
-        OperationHandle<Boolean> first = ops.executor.submit(ops.logs("first").withId("x"));
+        OperationHandle<Boolean> first = ops.executor.submit(ops.logging("first").withId("x"));
         List<OperationHandle<?>> handles = ops.executor.submitAll(List.of(
-                ops.logs("joins").withId("x").withOptions(o -> o.withWhenDuplicate(WhenDuplicate.JOIN)),
-                ops.logs("after").dependsOn("x")));
+                ops.logging("joins").withId("x").withOptions(o -> o.withWhenDuplicate(WhenDuplicate.JOIN)),
+                ops.logging("after").dependsOn("x")));
         assertThat((Object) handles.get(0)).isSameAs(first);
-        ops.letGo();
+        ops.release();
         report(handles.get(1));
         assertThat(ops.log).containsExactly("first", "after");
     }
 
     @Test
-    void bodiesThatDoNotLeaveBlockThoseWhoseTurnsTheyHave() throws Exception {
+    void abandonedBodiesBlockOperationsNeedingTheirSlots() throws Exception {
         ops = new OperationsUnderTest(new OperationExecutorBuilder().concurrency(2));
-        Operation<String> stubborn = Operation.of("stubborn", context -> ops.stay())
+        Operation<String> stubborn = Operation.of("stubborn", context -> ops.blockUntilReleased())
                 .withTimeout(SECOND)
                 .withOptions(options -> options.withCancelGrace(Duration.ZERO));
-        ops.submitAndEnter(stubborn);
-        ops.executor.submit(ops.logs("queued"));
+        ops.submitAndAwaitEntry(stubborn);
+        ops.executor.submit(ops.logging("queued"));
         assertThat(ops.executor.counts().blocked()).isFalse();
         ops.time.advance(SECOND);
         ops.time.advance(SECOND);
         assertThat(ops.executor.counts().blocked()).isTrue();
         // Critical operations can still use the other slot.
         assertThat(ops.executor
-                        .submit(ops.logs("critical").withPriority(Priority.CRITICAL))
+                        .submit(ops.logging("critical").withPriority(Priority.CRITICAL))
                         .await())
                 .isTrue();
         assertThat(ops.executor.cancelQueued("no longer needed")).isEqualTo(1);
         assertThat(ops.executor.counts().blocked()).isFalse();
 
-        ops.submitAndEnter(stubborn.withPriority(Priority.CRITICAL));
-        ops.executor.submit(ops.logs("critical as well").withPriority(Priority.CRITICAL));
+        ops.submitAndAwaitEntry(stubborn.withPriority(Priority.CRITICAL));
+        ops.executor.submit(ops.logging("critical as well").withPriority(Priority.CRITICAL));
         assertThat(ops.executor.counts().blocked()).isFalse();
         ops.time.advance(SECOND);
         ops.time.advance(SECOND);

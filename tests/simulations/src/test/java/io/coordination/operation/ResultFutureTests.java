@@ -27,7 +27,7 @@ class ResultFutureTests {
     }
 
     @Test
-    void nobodyElseCompletesThem() throws Exception {
+    void callersCannotCompleteTheFuture() throws Exception {
         OperationHandle<String> handle = ops.occupy();
         List<Consumer<CompletableFuture<String>>> attempts = List.of(
                 future -> future.complete("forged"),
@@ -41,12 +41,12 @@ class ResultFutureTests {
                     .isInstanceOf(UnsupportedOperationException.class)
                     .hasMessageContaining("copy()");
         }
-        ops.letGo();
+        ops.release();
         assertThat(handle.await()).isEqualTo("done");
     }
 
     @Test
-    void whatDependsOnThemIsFree() throws Exception {
+    void copyCanBeCompletedIndependently() throws Exception {
         OperationHandle<String> handle = ops.occupy();
         CompletableFuture<String> copy = handle.result().copy();
         assertThat(copy.complete("mine")).isTrue();
@@ -55,39 +55,39 @@ class ResultFutureTests {
 
     /** Callers of a method that returns such a future may apply timeouts without knowing about operations. */
     @Test
-    void whoLimitsTheTimeForOneGetsACopyThatEnds() throws Exception {
+    void timeoutMethodsApplyToACopy() throws Exception {
         OperationHandle<String> handle = ops.occupy();
-        CompletableFuture<String> givenUp = handle.result().completeOnTimeout("given up", 1, TimeUnit.NANOSECONDS);
-        assertThat(givenUp.get(30, TimeUnit.SECONDS)).isEqualTo("given up");
+        CompletableFuture<String> withFallback = handle.result().completeOnTimeout("given up", 1, TimeUnit.NANOSECONDS);
+        assertThat(withFallback.get(30, TimeUnit.SECONDS)).isEqualTo("given up");
         CompletableFuture<String> late = handle.result().orTimeout(1, TimeUnit.NANOSECONDS);
         assertThatThrownBy(() -> late.get(30, TimeUnit.SECONDS)).hasCauseInstanceOf(TimeoutException.class);
         CompletableFuture<String> inTime = handle.result().orTimeout(30, TimeUnit.SECONDS);
         assertThat(handle.result()).isNotDone();
-        ops.letGo();
+        ops.release();
         assertThat(inTime.get(30, TimeUnit.SECONDS)).isEqualTo("done");
     }
 
     @Test
-    void whoWaitsIsToldAlsoWhileNoCallbackRuns() throws Exception {
-        Queue<Runnable> kept = new ConcurrentLinkedQueue<>();
-        ops = new OperationsUnderTest(new OperationExecutorBuilder().callbacks(kept::add));
+    void waitersAreNotifiedWithoutRunningCallbacks() throws Exception {
+        Queue<Runnable> callbacks = new ConcurrentLinkedQueue<>();
+        ops = new OperationsUnderTest(new OperationExecutorBuilder().callbacks(callbacks::add));
         OperationHandle<String> handle =
-                ops.submitAndEnter(Operation.of("slow", context -> ops.stay()).withTimeout(OperationsUnderTest.SECOND));
+                ops.submitAndAwaitEntry(Operation.of("slow", context -> ops.blockUntilReleased()).withTimeout(OperationsUnderTest.SECOND));
         CompletableFuture<String> stage = handle.result().thenApply(result -> result);
         ops.time.advance(OperationsUnderTest.SECOND);
         assertThat(handle.result()).isCompletedExceptionally();
-        ops.letGo();
+        ops.release();
         report(handle);
         assertThat(stage).isNotDone();
-        while (!kept.isEmpty()) {
-            kept.remove().run();
+        while (!callbacks.isEmpty()) {
+            callbacks.remove().run();
         }
         assertThat(stage).isCompletedExceptionally();
     }
 
     /** Tests the methods that match those added in JDK 19. */
     @Test
-    void theyKnowWhatThereIsNow() throws Exception {
+    void resultNowAndExceptionNowReflectTheState() throws Exception {
         ResultFuture<String> done = (ResultFuture<String>) ops.occupy().result();
         ResultFuture<Object> failed = (ResultFuture<Object>) ops.executor
                 .submit(Operation.of("fails", context -> {
@@ -96,7 +96,7 @@ class ResultFutureTests {
                 .result();
         assertThatThrownBy(done::resultNow).isInstanceOf(IllegalStateException.class);
         assertThatThrownBy(failed::exceptionNow).isInstanceOf(IllegalStateException.class);
-        ops.letGo();
+        ops.release();
         assertThat(done.join()).isEqualTo(done.resultNow()).isEqualTo("done");
         assertThatThrownBy(failed::join).hasCause(failed.exceptionNow());
         assertThatThrownBy(failed::resultNow).isInstanceOf(IllegalStateException.class);

@@ -29,19 +29,19 @@ class RollbackTests {
     }
 
     private Operation<Boolean> undoable(String name) {
-        return ops.logs(name)
+        return ops.logging(name)
                 .withRollback(undo -> ops.log.add("undo " + name + " " + undo.reason() + " " + undo.body()));
     }
 
     /** Waits for the result while firing zero-length pauses, without advancing the time. */
-    private void passPausesUntilTold(OperationHandle<?> handle) {
+    private void runPausesUntilDone(OperationHandle<?> handle) {
         while (!handle.result().isDone()) {
             ops.time.advance(Duration.ZERO);
         }
     }
 
     @Test
-    void nestedOnesOfAFailedAttemptAreUndoneBeforeTheNextOne() throws Exception {
+    void nestedOperationsAreUndoneBeforeARetry() throws Exception {
         OperationHandle<Integer> handle = ops.executor.submit(Operation.of("outer", context -> {
                     context.execute(undoable("step " + context.attempt()));
                     if (context.attempt() < 3) {
@@ -52,7 +52,7 @@ class RollbackTests {
                 .withTimeout(null)
                 .withOptions(options -> options.withRetries(2, Duration.ZERO))
                 .withRollback(undo -> ops.log.add("never")));
-        passPausesUntilTold(handle);
+        runPausesUntilDone(handle);
         assertThat(handle.await()).isEqualTo(3);
         assertThat(report(handle).attempts()).isEqualTo(3);
         assertThat(ops.log)
@@ -65,20 +65,20 @@ class RollbackTests {
     }
 
     @Test
-    void itRunsOnceAfterTheLastAttempt() throws Exception {
+    void rollbackRunsOnceAfterTheLastAttempt() throws Exception {
         OperationHandle<Integer> handle = ops.executor.submit(Operation.<Integer>of("fails", context -> {
                     throw new IllegalStateException("attempt " + context.attempt());
                 })
                 .withTimeout(null)
                 .withOptions(options -> options.withRetries(1, Duration.ZERO))
                 .withRollback(undo -> ops.log.add("undo " + undo.cause().getMessage())));
-        passPausesUntilTold(handle);
+        runPausesUntilDone(handle);
         assertThatThrownBy(handle::await).hasMessage("attempt 2");
         assertThat(ops.log).containsExactly("undo attempt 2");
     }
 
     @Test
-    void thereIsNoAttemptForWhichThereIsNoTime() throws Exception {
+    void retryIsSkippedIfItCannotStartInTime() throws Exception {
         OperationHandle<Integer> handle = ops.executor.submit(Operation.<Integer>of("fails", context -> {
                     throw new IllegalStateException("attempt " + context.attempt());
                 })
@@ -88,7 +88,7 @@ class RollbackTests {
     }
 
     @Test
-    void oneThatFailsDoesNotKeepTheOthersFromRunning() throws Exception {
+    void failingRollbackDoesNotStopTheOthers() throws Exception {
         OperationHandle<String> handle = ops.executor.submit(Operation.<String>of("outer", context -> {
                     context.execute(undoable("a"));
                     context.execute(Operation.of("b", nested -> ops.log.add("b"))
@@ -103,7 +103,7 @@ class RollbackTests {
         assertThatThrownBy(handle::await)
                 .hasMessage("broken")
                 .satisfies(
-                        told -> assertThat(told.getSuppressed()).hasExactlyElementsOfTypes(StackOverflowError.class));
+                        failure -> assertThat(failure.getSuppressed()).hasExactlyElementsOfTypes(StackOverflowError.class));
         OperationReport report = report(handle);
         assertThat(report.rollbacks()).extracting(RollbackReport::name).containsExactly("outer", "c", "b", "a");
         assertThat(report.rollbacks())
@@ -115,9 +115,9 @@ class RollbackTests {
     }
 
     @Test
-    void oneWhoseTimeIsUpIsInterruptedAndNotTriedAgain() throws Exception {
+    void timedOutRollbackIsInterruptedAndNotRetried() throws Exception {
         AtomicInteger attempts = new AtomicInteger();
-        OperationHandle<String> handle = ops.submitAndEnter(Operation.<String>of("fails", context -> {
+        OperationHandle<String> handle = ops.submitAndAwaitEntry(Operation.<String>of("fails", context -> {
                     throw new IllegalStateException("broken");
                 })
                 .withOptions(options -> options.withRollbackTimeout(SECOND).withRollbackAttempts(10))
@@ -139,20 +139,20 @@ class RollbackTests {
     }
 
     @Test
-    void whoWaitsWithinAnotherOperationIsToldWhenARollbackDoesNotLeave() throws Exception {
+    void waitingOperationIsNotifiedWhenARollbackHangs() throws Exception {
         ops = new OperationsUnderTest(new OperationExecutorBuilder().concurrency(3));
-        OperationHandle<String> fails = ops.submitAndEnter(Operation.<String>of("fails", context -> {
+        OperationHandle<String> fails = ops.submitAndAwaitEntry(Operation.<String>of("fails", context -> {
                     throw new IllegalStateException("broken");
                 })
                 .withOptions(options -> options.withRollbackTimeout(SECOND).withCancelGrace(SECOND))
-                .withRollback(undo -> ops.stay()));
+                .withRollback(undo -> ops.blockUntilReleased()));
         CompletableFuture<Thread> waiting = new CompletableFuture<>();
         OperationHandle<String> waits = ops.executor.submit(Operation.of("waits", context -> {
                     waiting.complete(Thread.currentThread());
                     try {
                         return fails.await();
-                    } catch (IllegalStateException told) {
-                        return told.getMessage();
+                    } catch (IllegalStateException failure) {
+                        return failure.getMessage();
                     }
                 })
                 .withTimeout(null));
@@ -166,24 +166,24 @@ class RollbackTests {
     }
 
     @Test
-    void whatTheBodyThrowsAfterItsTimeIsUpIsSuppressed() throws Exception {
-        OperationHandle<String> handle = ops.submitAndEnter(Operation.<String>of("slow", context -> {
-                    ops.stay();
+    void exceptionAfterTheTimeoutIsSuppressed() throws Exception {
+        OperationHandle<String> handle = ops.submitAndAwaitEntry(Operation.<String>of("slow", context -> {
+                    ops.blockUntilReleased();
                     throw new CancellationException("gave up");
                 })
                 .withTimeout(SECOND)
                 .withRollback(undo -> ops.log.add("undo " + undo.body())));
         ops.time.advance(SECOND);
-        ops.letGo();
+        ops.release();
         assertThat(report(handle).failure())
                 .isInstanceOf(OperationTimeoutException.class)
-                .satisfies(told ->
-                        assertThat(told.getSuppressed()).hasExactlyElementsOfTypes(CancellationException.class));
+                .satisfies(failure ->
+                        assertThat(failure.getSuppressed()).hasExactlyElementsOfTypes(CancellationException.class));
         assertThat(ops.log).endsWith("undo FAILED");
     }
 
     @Test
-    void aGroupIsUndoneInReverseOrder() {
+    void groupIsUndoneInReverseOrder() {
         assertThatThrownBy(() -> ops.executor.execute(Operation.group(
                         "group", List.of(undoable("a"), undoable("b"), Operation.of("c", context -> {
                             throw new IllegalStateException("broken");
@@ -193,9 +193,9 @@ class RollbackTests {
     }
 
     @Test
-    void oneThatIsTriedAgainIsPausedForAlsoAfterATimeOut() throws Exception {
+    void rollbackRetryUsesBackoffAfterATimeout() throws Exception {
         List<Long> attempts = Collections.synchronizedList(new ArrayList<>());
-        OperationHandle<String> handle = ops.submitAndEnter(Operation.of("slow", context -> ops.waitForInterrupt())
+        OperationHandle<String> handle = ops.submitAndAwaitEntry(Operation.of("slow", context -> ops.waitForInterrupt())
                 .withTimeout(SECOND)
                 .withOptions(options -> options.withRetries(0, Duration.ofHours(1))
                         .withRollbackTimeout(Duration.ofDays(300))
@@ -214,14 +214,14 @@ class RollbackTests {
     }
 
     @Test
-    void eachIsPausedForAsItSaysItself() throws Exception {
+    void eachRollbackUsesItsOwnBackoff() throws Exception {
         AtomicInteger attempts = new AtomicInteger();
         OperationHandle<String> handle = ops.executor.submit(Operation.<String>of("outer", context -> {
                     context.execute(Operation.of("nested", nested -> 1)
                             .withOptions(options ->
                                     options.withRetries(0, Duration.ZERO).withRollbackAttempts(2))
                             .withRollback(undo -> {
-                                ops.enter();
+                                ops.signalEntry();
                                 if (attempts.incrementAndGet() == 1) {
                                     throw new IllegalStateException("once more");
                                 }

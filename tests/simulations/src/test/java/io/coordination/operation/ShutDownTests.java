@@ -31,94 +31,94 @@ class ShutDownTests {
     }
 
     @Test
-    void queuedOnesRunIfItWasBuiltSo() throws Exception {
+    void queuedOperationsRunIfConfigured() throws Exception {
         ops = new OperationsUnderTest(new OperationExecutorBuilder().runQueuedAtShutDown(true));
         ops.occupy();
-        OperationHandle<Boolean> queued = ops.executor.submit(ops.logs("queued"));
-        CompletableFuture<?> end = ops.executor.shutDown();
-        ops.letGo();
+        OperationHandle<Boolean> queued = ops.executor.submit(ops.logging("queued"));
+        CompletableFuture<?> terminated = ops.executor.shutDown();
+        ops.release();
         assertThat(queued.await()).isTrue();
-        end.get(30, TimeUnit.SECONDS);
+        terminated.get(30, TimeUnit.SECONDS);
         assertThat(report(queued).outcome()).isEqualTo(OperationOutcome.SUCCEEDED);
     }
 
     @Test
-    void oneThatFinishesWhatItHasTakesMoreAndFinishesThatToo() throws Exception {
+    void finishDrainsButKeepsAcceptingOperations() throws Exception {
         OperationHandle<String> running = ops.occupy();
-        OperationHandle<Boolean> queued = ops.executor.submit(ops.logs("queued"));
+        OperationHandle<Boolean> queued = ops.executor.submit(ops.logging("queued"));
         CompletableFuture<?> first = ops.executor.finish();
         assertThat(report(queued).outcome()).isEqualTo(OperationOutcome.CANCELLED);
-        OperationHandle<Boolean> late = ops.executor.submit(ops.logs("late"));
+        OperationHandle<Boolean> late = ops.executor.submit(ops.logging("late"));
         assertThat(first).isNotDone();
-        ops.letGo();
+        ops.release();
 
         first.get(30, TimeUnit.SECONDS);
         assertThat(running.await()).isEqualTo("done");
         assertThat(late.await()).isTrue();
-        assertThat(ops.executor.execute(ops.logs("later"))).isTrue();
+        assertThat(ops.executor.execute(ops.logging("later"))).isTrue();
         ops.executor.finish().get(30, TimeUnit.SECONDS);
         ops.executor.shutDown().get(30, TimeUnit.SECONDS);
-        assertThatThrownBy(() -> ops.executor.submit(ops.logs("too late")))
+        assertThatThrownBy(() -> ops.executor.submit(ops.logging("too late")))
                 .isInstanceOf(OperationRejectedException.class);
     }
 
     @Test
-    void whatRunsMayStillRunOthersWithin() throws Exception {
-        OperationHandle<Boolean> outer = ops.submitAndEnter(Operation.of("outer", context -> {
-            ops.stay();
-            return context.execute(ops.logs("nested"));
+    void runningOperationCanStillStartNestedOnes() throws Exception {
+        OperationHandle<Boolean> outer = ops.submitAndAwaitEntry(Operation.of("outer", context -> {
+            ops.blockUntilReleased();
+            return context.execute(ops.logging("nested"));
         }));
-        CompletableFuture<?> end = ops.executor.shutDown();
-        ops.letGo();
+        CompletableFuture<?> terminated = ops.executor.shutDown();
+        ops.release();
         assertThat(outer.await()).isTrue();
-        end.get(30, TimeUnit.SECONDS);
+        terminated.get(30, TimeUnit.SECONDS);
     }
 
     @Test
-    void whatStillRunsWhenTheTimeIsUpIsCancelledAndUndone() throws Exception {
+    void shutdownTimeoutCancelsAndUndoesOperations() throws Exception {
         ops = new OperationsUnderTest(new OperationExecutorBuilder().shutDownTimeout(SECOND));
-        OperationHandle<String> running = ops.submitAndEnter(Operation.of("running", context -> ops.waitForInterrupt())
+        OperationHandle<String> running = ops.submitAndAwaitEntry(Operation.of("running", context -> ops.waitForInterrupt())
                 .withTimeout(null)
                 .withRollback(context -> ops.log.add("undone " + context.reason())));
-        CompletableFuture<?> end = ops.executor.shutDown();
+        CompletableFuture<?> terminated = ops.executor.shutDown();
         ops.time.advance(Duration.ofMillis(999));
         assertThat(running.result()).isNotDone();
         ops.time.advance(Duration.ofMillis(1));
-        end.get(30, TimeUnit.SECONDS);
+        terminated.get(30, TimeUnit.SECONDS);
         assertThatThrownBy(running::await).isInstanceOf(OperationCancelledException.class);
         assertThat(ops.log).containsExactly("undone CANCELLED");
     }
 
     @Test
-    void whatARollbackRunsIsNotCancelledWhenTheTimeIsUp() throws Exception {
+    void shutdownTimeoutSparesOperationsOfARollback() throws Exception {
         ops = new OperationsUnderTest(new OperationExecutorBuilder().shutDownTimeout(SECOND));
-        OperationHandle<String> running = ops.submitAndEnter(Operation.<String>of("running", context -> {
+        OperationHandle<String> running = ops.submitAndAwaitEntry(Operation.<String>of("running", context -> {
                     throw new IllegalStateException("broken");
                 })
-                .withRollback(undo -> ops.executor.execute(Operation.of("undoes", context -> ops.stay()))));
-        CompletableFuture<?> end = ops.executor.shutDown();
+                .withRollback(undo -> ops.executor.execute(Operation.of("undoes", context -> ops.blockUntilReleased()))));
+        CompletableFuture<?> terminated = ops.executor.shutDown();
         ops.time.advance(SECOND);
-        ops.letGo();
-        end.get(30, TimeUnit.SECONDS);
+        ops.release();
+        terminated.get(30, TimeUnit.SECONDS);
         assertThat(report(running).rollbackFailed()).isFalse();
         assertThat(ops.log).isEmpty();
     }
 
     @Test
-    void whoWaitsForRoomIsRefused() throws Exception {
+    void submitterWaitingForCapacityIsRejected() throws Exception {
         ops = new OperationsUnderTest(new OperationExecutorBuilder()
                 .queueCapacity(1)
                 .reservedForCritical(0)
                 .whenFull(WhenFull.WAIT)
                 .offerTimeout(Duration.ofDays(1)));
         ops.occupy();
-        ops.executor.submit(ops.logs("queued").withPriority(Priority.CRITICAL));
-        CompletableFuture<Throwable> told = new CompletableFuture<>();
+        ops.executor.submit(ops.logging("queued").withPriority(Priority.CRITICAL));
+        CompletableFuture<Throwable> rejection = new CompletableFuture<>();
         Thread submitter = new Thread(() -> {
             try {
-                ops.executor.submit(ops.logs("too many"));
+                ops.executor.submit(ops.logging("too many"));
             } catch (OperationRejectedException refused) {
-                told.complete(refused);
+                rejection.complete(refused);
             }
         });
         submitter.start();
@@ -126,18 +126,18 @@ class ShutDownTests {
             Thread.onSpinWait();
         }
         ops.executor.shutDown();
-        assertThat(told.get(30, TimeUnit.SECONDS))
+        assertThat(rejection.get(30, TimeUnit.SECONDS))
                 .isInstanceOfSatisfying(
                         OperationRejectedException.class,
                         refused -> assertThat(refused.reason()).isEqualTo(Reason.SHUT_DOWN));
     }
 
     @Test
-    void closingUndoesWhatHeedsItsInterrupt() throws Exception {
-        OperationHandle<String> running = ops.submitAndEnter(Operation.of("running", context -> ops.waitForInterrupt())
+    void closeUndoesBodiesThatRespondToInterrupts() throws Exception {
+        OperationHandle<String> running = ops.submitAndAwaitEntry(Operation.of("running", context -> ops.waitForInterrupt())
                 .withRollback(context -> ops.log.add("undone")));
         OperationHandle<Boolean> critical =
-                ops.executor.submit(ops.logs("critical").withPriority(Priority.CRITICAL));
+                ops.executor.submit(ops.logging("critical").withPriority(Priority.CRITICAL));
         ops.executor.close();
         assertThat(report(running).body()).isEqualTo(BodyOutcome.FAILED);
         assertThat(report(critical).outcome()).isEqualTo(OperationOutcome.CANCELLED);
@@ -145,13 +145,13 @@ class ShutDownTests {
     }
 
     @Test
-    void closingSettlesABodyThatStaysAndUndoesNothingOfIt() throws Exception {
+    void closeSettlesAHangingBodyWithoutRollback() throws Exception {
         ExecutorService workers = Executors.newCachedThreadPool();
         ops = new OperationsUnderTest(
                 new OperationExecutorBuilder().defaultOptions(BRIEF_GRACE).workers(workers));
-        OperationHandle<String> outer = ops.submitAndEnter(Operation.of("outer", context -> {
-                    context.execute(ops.logs("first").withRollback(undo -> ops.log.add("undo first")));
-                    return context.execute(Operation.of("nested", nested -> ops.stay())
+        OperationHandle<String> outer = ops.submitAndAwaitEntry(Operation.of("outer", context -> {
+                    context.execute(ops.logging("first").withRollback(undo -> ops.log.add("undo first")));
+                    return context.execute(Operation.of("nested", nested -> ops.blockUntilReleased())
                             .withId("nested")
                             .withRollback(undo -> ops.log.add("undo nested")));
                 })
@@ -161,19 +161,19 @@ class ShutDownTests {
         assertThat(report(outer).body()).isEqualTo(BodyOutcome.STILL_RUNNING);
         assertThat(report(nested).body()).isEqualTo(BodyOutcome.STILL_RUNNING);
         assertThat(ops.executor.operations()).isEmpty();
-        ops.letGo();
+        ops.release();
         workers.shutdown();
         assertThat(workers.awaitTermination(30, TimeUnit.SECONDS)).isTrue();
         assertThat(ops.log).contains("first").noneMatch(line -> line.startsWith("undo"));
     }
 
     @Test
-    void closingSettlesARollbackThatHangsAndReportsIt() throws Exception {
+    void closeSettlesAndReportsAHangingRollback() throws Exception {
         ops = new OperationsUnderTest(new OperationExecutorBuilder().defaultOptions(BRIEF_GRACE));
-        OperationHandle<String> handle = ops.submitAndEnter(Operation.<String>of("fails", context -> {
+        OperationHandle<String> handle = ops.submitAndAwaitEntry(Operation.<String>of("fails", context -> {
                     throw new IllegalStateException("broken");
                 })
-                .withRollback(undo -> ops.stay()));
+                .withRollback(undo -> ops.blockUntilReleased()));
         ops.executor.close();
         assertThatThrownBy(handle::await).hasMessage("broken");
         OperationReport report = report(handle);
@@ -185,12 +185,12 @@ class ShutDownTests {
     }
 
     @Test
-    void whoClosesFromWithinAnOperationIsNotWaitedFor() throws Exception {
+    void closeFromWithinAnOperationDoesNotWaitForIt() throws Exception {
         // If close waited for its own caller, it would block for the whole grace period
         ops = new OperationsUnderTest(new OperationExecutorBuilder()
                 .defaultOptions(OperationOptions.defaults().withCancelGrace(Duration.ofMinutes(1))));
         AtomicReference<OperationHandle<String>> self = new AtomicReference<>();
-        String left = ops.executor
+        String result = ops.executor
                 .submit(Operation.of("closes", context -> {
                     self.set(ops.executor.start(Operation.of("nested", nested -> "ran")));
                     ops.executor.close();
@@ -199,18 +199,18 @@ class ShutDownTests {
                 .settled()
                 .thenApply(report -> report.outcome() + " " + report.body())
                 .get(30, TimeUnit.SECONDS);
-        assertThat(left).isEqualTo("CANCELLED STILL_RUNNING");
+        assertThat(result).isEqualTo("CANCELLED STILL_RUNNING");
     }
 
     @Test
-    void closingAgainChangesNothing() throws Exception {
+    void closeIsIdempotent() throws Exception {
         OperationHandle<String> running =
-                ops.submitAndEnter(Operation.of("running", context -> ops.waitForInterrupt()));
+                ops.submitAndAwaitEntry(Operation.of("running", context -> ops.waitForInterrupt()));
         ops.executor.close();
         OperationReport report = report(running);
         ops.executor.close();
         ops.executor.shutDown().get(30, TimeUnit.SECONDS);
         assertThat(report(running)).isSameAs(report);
-        assertThatThrownBy(() -> ops.executor.execute(ops.logs("late"))).isInstanceOf(OperationRejectedException.class);
+        assertThatThrownBy(() -> ops.executor.execute(ops.logging("late"))).isInstanceOf(OperationRejectedException.class);
     }
 }

@@ -11,8 +11,8 @@ class TurnMutationTests {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutations")
-    void aWeakenedRuleIsNoticed(Mutation mutation) {
-        mutation.assertNoticedWithin(TurnWalkTests.SEEDS, seed -> new TurnWalk(seed, new TreeMap<>(), false).run());
+    void weakenedRuleIsDetected(Mutation mutation) {
+        mutation.assertDetectedWithin(TurnWalkTests.SEEDS, seed -> new TurnWalk(seed, new TreeMap<>(), false).run());
     }
 
     static Stream<Mutation> mutations() {

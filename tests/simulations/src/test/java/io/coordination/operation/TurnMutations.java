@@ -15,19 +15,19 @@ final class TurnMutations {
                         "the concurrency limit is exceeded by one",
                         "more run than there are slots.*|the slot for critical.*",
                         Mutant.of(Turns.class, "slots < rules.concurrency()", "$0 + 1")
-                                .and(Turns.class, "slotsOfAll < rules.slotsForAll()", "$0 + 1")),
+                                .and(Turns.class, "nonCriticalSlots < rules.nonCriticalSlots()", "$0 + 1")),
                 new Mutation(
                         "any operation can take the slot reserved for critical operations",
                         "the slot for critical.*",
-                        Mutant.of(Turns.class, "slotsOfAll < rules.slotsForAll()", "true")),
+                        Mutant.of(Turns.class, "nonCriticalSlots < rules.nonCriticalSlots()", "true")),
                 new Mutation(
                         "the queue capacity is exceeded by one",
                         "more wait than there are places.*|a place for critical.*",
-                        Mutant.of(QueueSpace.class, "places < most", "places <= most")),
+                        Mutant.of(QueueCapacity.class, "occupied < limit", "occupied <= limit")),
                 new Mutation(
                         "no queue capacity is reserved for critical operations",
                         "a place for critical.*",
-                        Mutant.of(QueueSpace.class, "book.rules.reservedForCritical()", "0")),
+                        Mutant.of(QueueCapacity.class, "registry.rules.reservedForCritical()", "0")),
                 new Mutation(
                         "a priority level is worth twice the waiting time",
                         ".* came before .*",
@@ -35,11 +35,11 @@ final class TurnMutations {
                 new Mutation(
                         "an operation of equal priority is evicted",
                         ".*came to its end|.*had no less urgent.*|.*was evicted.*",
-                        Mutant.of(QueueSpace.class, "victim.priority.compareTo(turn.priority) <= 0", "false")),
+                        Mutant.of(QueueCapacity.class, "victim.priority.compareTo(turn.priority) <= 0", "false")),
                 new Mutation(
                         "a dependency is evicted by its dependent",
                         ".*was evicted by one that needs it",
-                        Mutant.of(QueueSpace.class, "prerequisitesOf(turns)", "new HashSet<>()")),
+                        Mutant.of(QueueCapacity.class, "prerequisitesOf(turns)", "new HashSet<>()")),
                 new Mutation(
                         "only one free slot is granted per step",
                         "a slot is free.*|.*never came to its end",
@@ -55,11 +55,11 @@ final class TurnMutations {
                 new Mutation(
                         "the slot is released as soon as the caller is notified",
                         "more run than there are slots|the slot for critical.*",
-                        Mutant.of(Turns.class, "dependents.failed(turn, how);", "$0 releaseSlot(turn);")),
+                        Mutant.of(Turns.class, "dependents.failed(turn, ending);", "$0 releaseSlot(turn);")),
                 new Mutation(
                         "the key is released as soon as the caller is notified",
                         "two at a time have the key.*",
-                        Mutant.of(Turns.class, "dependents.failed(turn, how);", "$0 releaseKeys(turn);")),
+                        Mutant.of(Turns.class, "dependents.failed(turn, ending);", "$0 releaseKeys(turn);")),
                 new Mutation(
                         "the key is released while the caller's transaction is open",
                         "two at a time have the key.*",
@@ -71,7 +71,7 @@ final class TurnMutations {
                 new Mutation(
                         "nested operations use the outermost operation's key concurrently",
                         "two at a time have the key.*",
-                        Mutant.of(Turns.class, "outer.besideWith(key)", "null")),
+                        Mutant.of(Turns.class, "outer.findConcurrentWithKey(key)", "null")),
                 new Mutation(
                         "unknown dependencies and cycles are accepted",
                         "an unknown dependency was accepted|a cycle was accepted",
@@ -82,22 +82,22 @@ final class TurnMutations {
                         Mutant.of(
                                 Dependents.class,
                                 "kept.removeIf(",
-                                "for (Turn.Edge each : edges) skip(each, turn, how); $0")),
+                                "for (Turn.Edge each : edges) skip(each, turn, ending); $0")),
                 new Mutation(
                         "only direct dependents of a failed operation are skipped",
                         ".* waits for .*",
                         Mutant.of(
                                 Dependents.class,
-                                "left.add(new Skipped(edge.waiting(), next, next.cause(), next.how()));",
+                                "pending.add(new Skipped(edge.waiting(), next, next.cause(), next.ending()));",
                                 "")),
                 new Mutation(
                         "one finished dependency is enough to start",
                         ".* began before .*|.* began although .*",
-                        Mutant.of(Dependents.class, "--turn.missing == 0", "true")),
+                        Mutant.of(Dependents.class, "--turn.unmetDependencies == 0", "true")),
                 new Mutation(
                         "a nested success is visible before the outer operation has finished",
                         ".* began before .*|.*did not succeed",
-                        Mutant.of(Turns.class, "turn.leave(); if (isAdopted(turn, how))", "turn.leave(); if (false)")),
+                        Mutant.of(Turns.class, "turn.leave(); if (isAdopted(turn, ending))", "turn.leave(); if (false)")),
                 new Mutation(
                         "an operation waits for itself",
                         ".*never came to its end",
@@ -110,61 +110,61 @@ final class TurnMutations {
                         "nested operations are undone in forward order",
                         ".*is undone out of order",
                         Mutant.of(
-                                Run.class,
+                                OperationRun.class,
                                 "toUndo.forEach(",
                                 "java.util.Collections.reverse(toUndo = new ArrayList<>(toUndo)); $0")),
                 new Mutation(
                         "nested operations are not awaited",
                         ".+",
-                        Mutant.of(Run.class, "turn.hasNested(other -> !other.awaitsTransaction)", "$0 && false")),
+                        Mutant.of(OperationRun.class, "turn.hasNested(other -> !other.awaitsTransaction)", "$0 && false")),
                 new Mutation(
                         "a late success replaces the reported outcome",
                         ".*was told .*, then .*",
                         Mutant.of(
-                                Run.class,
+                                OperationRun.class,
                                 "return outcome;",
                                 "return body == BodyOutcome.SUCCEEDED ? OperationOutcome.SUCCEEDED : outcome;")),
                 new Mutation(
                         "the body is retried after the caller was notified",
                         "a body begins after its caller was told.*",
                         Mutant.of(
-                                Run.class,
+                                OperationRun.class,
                                 "Throwable thrown = bodyFailure;",
                                 "$0 if (outcome != null && attempt <= options.retries()) return nextAttempt();")),
                 new Mutation(
                         "a timeout aborts a commit",
                         ".*was TIMED_OUT during its commit",
-                        Mutant.of(Run.class, "List<Due> tick(long now) {", "$0 isCommitting &= now < bodyBy;")),
+                        Mutant.of(OperationRun.class, "List<DueAction> tick(long now) {", "$0 isCommitting &= now < bodyDeadline;")),
                 new Mutation(
                         "a cancellation aborts a commit",
                         ".*was CANCELLED during its commit",
-                        Mutant.of(Run.class, "if (!isUndecided() ||", "if (outcome != null ||")),
+                        Mutant.of(OperationRun.class, "if (!isUndecided() ||", "if (outcome != null ||")),
                 new Mutation(
                         "a commit begins after a cancellation",
                         ".*commits after its caller was notified",
-                        Mutant.of(Run.class, "isCommitting = outcome == null;", "isCommitting = true;")),
+                        Mutant.of(OperationRun.class, "isCommitting = outcome == null;", "isCommitting = true;")),
                 new Mutation(
                         "a failed operation is not undone",
                         ".*was not undone",
-                        Mutant.of(Run.class, "void add(Compensation compensation) {", "$0 if (true) return;")),
+                        Mutant.of(OperationRun.class, "void add(Compensation compensation) {", "$0 if (true) return;")),
                 new Mutation(
                         "the rollback runs in the caller's transaction",
                         "a rollback runs in the transaction.*",
-                        Mutant.of(Run.class, "isInTransaction = true;", "")),
+                        Mutant.of(OperationRun.class, "isInTransaction = true;", "")),
                 new Mutation(
                         "a success still counts after its transaction is rolled back",
                         ".*was not undone",
-                        Mutant.of(Run.class, "loss = why;", "")),
+                        Mutant.of(OperationRun.class, "lateFailure = cause;", "")),
                 new Mutation(
                         "the caller is notified more than once",
                         ".*was told twice",
-                        Mutant.of(Run.class, "first = !isTold", "first = true")),
+                        Mutant.of(OperationRun.class, "first = !isCallerNotified", "first = true")),
                 new Mutation(
                         "a rollback starts while the body is still running",
                         "a rollback runs while.*",
                         Mutant.of(
-                                Run.class,
-                                "return List.of(Due.TELL, Due.STOP_BODY);",
-                                "((WalkOperation) turn).early = bodyLeft(attempt, true, null, new IllegalStateException(), now); $0")));
+                                OperationRun.class,
+                                "return List.of(DueAction.TELL, DueAction.STOP_BODY);",
+                                "((WalkOperation) turn).early = bodyExited(attempt, true, null, new IllegalStateException(), now); $0")));
     }
 }

@@ -1,6 +1,6 @@
 package io.coordination.operation;
 
-import io.coordination.operation.WalkOperation.Deed;
+import io.coordination.operation.WalkOperation.Action;
 import io.coordination.time.Moment;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -25,9 +25,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class TurnWalk implements Effects {
 
-    private record Event(long at, long number, Runnable what) {}
+    private record Event(long at, long number, Runnable action) {}
 
-    private static final long MILLI = 1_000_000;
+    private static final long MILLISECOND = 1_000_000;
     private static final int STEPS = 120;
 
     final Random random;
@@ -36,7 +36,7 @@ final class TurnWalk implements Effects {
     private final Lifecycle lifecycle;
     final List<WalkOperation> all = new ArrayList<>();
     final Set<WalkOperation> begun = new LinkedHashSet<>();
-    final Map<String, WalkOperation> lastOfId = new HashMap<>();
+    final Map<String, WalkOperation> latestById = new HashMap<>();
     final Map<String, Integer> counts;
 
     private final WalkInvariants invariants;
@@ -45,14 +45,14 @@ final class TurnWalk implements Effects {
             new PriorityQueue<>(Comparator.comparingLong(Event::at).thenComparingLong(Event::number));
     private final boolean givesUp;
     /** The effects of the current step. */
-    private final Queue<Runnable> after = new ArrayDeque<>();
+    private final Queue<Runnable> pendingEffects = new ArrayDeque<>();
 
     private boolean isInStep;
-    private long events;
-    private long numbers;
+    private long eventSequence;
+    private long idSequence;
     long now;
     private boolean healed;
-    private List<WalkOperation> givenNow = List.of();
+    private List<WalkOperation> currentBatch = List.of();
 
     TurnWalk(long seed, Map<String, Integer> counts, boolean traced) {
         this.random = new Random(seed * 0x9E3779B97F4A7C15L + 1);
@@ -66,9 +66,9 @@ final class TurnWalk implements Effects {
                 capacity,
                 random.nextInt(3),
                 random.nextInt(3) == 0,
-                random.nextInt(4) == 0 ? 0 : 30 * MILLI,
+                random.nextInt(4) == 0 ? 0 : 30 * MILLISECOND,
                 20 + random.nextInt(200),
-                2_000 * MILLI);
+                2_000 * MILLISECOND);
         this.turns = new Turns(rules);
         this.lifecycle = new Lifecycle(turns, Duration.ofDays(1));
         this.givesUp = random.nextInt(4) == 0;
@@ -78,9 +78,9 @@ final class TurnWalk implements Effects {
     void run() {
         for (int step = 0; step < STEPS; step++) {
             if (random.nextInt(5) < 2) {
-                give();
+                submit();
             } else if (random.nextInt(12) == 0) {
-                cancelSome();
+                cancelRandom();
             } else {
                 proceed();
             }
@@ -92,7 +92,7 @@ final class TurnWalk implements Effects {
     /** Stops submitting and releases everything that hangs, after which all operations must finish. */
     private void heal() {
         healed = true;
-        List.copyOf(begun).forEach(this::leaveIfHanging);
+        List.copyOf(begun).forEach(this::exitIfHanging);
         for (int i = 0; i < 100_000 && !agenda.isEmpty(); i++) {
             proceed();
             invariants.check();
@@ -103,24 +103,24 @@ final class TurnWalk implements Effects {
         // Only queue timeouts, body timeouts and open transactions may remain.
         for (int i = 0; i < 2_000 && !isIdle(); i++) {
             proceed();
-            pass(now + 100 * MILLI);
+            pass(now + 100 * MILLISECOND);
             invariants.check();
         }
         invariants.checkEnd();
     }
 
     private boolean isIdle() {
-        return begun.isEmpty() && turns.book.unbegunCount() == 0 && agenda.isEmpty();
+        return begun.isEmpty() && turns.registry.unstartedCount() == 0 && agenda.isEmpty();
     }
 
     private void giveUp(WalkOperation operation) {
         if (operation.run != null && operation.settled == 0) {
-            operation.inside = false;
+            operation.isBodyRunning = false;
             operation.undoing = false;
             operation.isCommitting = false;
             operation.epoch++;
             step(moment -> {
-                lifecycle.giveUp(operation, moment, this);
+                lifecycle.forceEnd(operation, moment, this);
                 return operation;
             });
             ended(operation);
@@ -136,7 +136,7 @@ final class TurnWalk implements Effects {
         lifecycle.endStep(moment, this);
         if (!isInStep) {
             isInStep = true;
-            for (Runnable next = after.poll(); next != null; next = after.poll()) {
+            for (Runnable next = pendingEffects.poll(); next != null; next = pendingEffects.poll()) {
                 next.run();
             }
             isInStep = false;
@@ -147,61 +147,61 @@ final class TurnWalk implements Effects {
 
     // ---------------------------------------------------------------- submission
 
-    private void give() {
+    private void submit() {
         int size = random.nextInt(6) == 0 ? 2 + random.nextInt(4) : 1;
         List<WalkOperation> batch = new ArrayList<>();
         for (int i = 0; i < size; i++) {
             batch.add(create(batch, 0, size > 1));
         }
-        givenNow = batch;
+        currentBatch = batch;
         boolean expectsCycle = invariants.hasCycle(batch);
         boolean expectsUnknown = batch.stream().anyMatch(operation -> invariants.dependsOnUnknown(operation, batch));
-        int before = turns.book.unbegunCount();
+        int before = turns.registry.unstartedCount();
         Admission admission = step(moment -> {
-            Admission answer = turns.admit(batch, null, now);
-            if (answer instanceof Admission.Refused refused) {
+            Admission decision = turns.admit(batch, null, now);
+            if (decision instanceof Admission.Refused refused) {
                 count("refused " + refused.reason());
-                say("refused %s %s", batch, refused.reason());
-                invariants.that(turns.book.unbegunCount() == before, "a rejected submission changed the queue");
+                log("refused %s %s", batch, refused.reason());
+                invariants.require(turns.registry.unstartedCount() == before, "a rejected submission changed the queue");
             } else {
-                invariants.that(!expectsCycle, "a cycle was accepted");
-                invariants.that(!expectsUnknown, "an unknown dependency was accepted");
+                invariants.require(!expectsCycle, "a cycle was accepted");
+                invariants.require(!expectsUnknown, "an unknown dependency was accepted");
                 batch.forEach(operation -> count("submitted"));
-                batch.forEach(this::know);
+                batch.forEach(this::register);
                 batch.forEach(this::resolve);
-                say("submitted %s", batch);
+                log("submitted %s", batch);
             }
-            return answer;
+            return decision;
         });
         if (admission instanceof Admission.Entered) {
-            invariants.checkRoom(batch);
+            invariants.checkCapacity(batch);
         }
     }
 
-    private void know(WalkOperation operation) {
+    private void register(WalkOperation operation) {
         all.add(operation);
-        lastOfId.put(operation.id, operation);
+        latestById.put(operation.id, operation);
     }
 
     private void resolve(WalkOperation operation) {
         for (Dependency dependency : operation.operation.dependencies()) {
-            operation.comesAfter.put(dependency, Objects.requireNonNull(lastOfId.get(dependency.id())));
+            operation.prerequisites.put(dependency, Objects.requireNonNull(latestById.get(dependency.id())));
         }
     }
 
     WalkOperation create(List<WalkOperation> batch, int depth, boolean inBatch) {
         String id =
-                random.nextInt(8) == 0 && !all.isEmpty() ? all.get(random.nextInt(all.size())).id : "o" + (++numbers);
+                random.nextInt(8) == 0 && !all.isEmpty() ? all.get(random.nextInt(all.size())).id : "o" + (++idSequence);
         List<Dependency> dependencies = new ArrayList<>();
         for (int i = random.nextInt(5) == 0 ? 1 + random.nextInt(3) : 0; i > 0; i--) {
-            String on = random.nextInt(30) == 0
+            String dependencyId = random.nextInt(30) == 0
                     ? "unknown"
                     : inBatch && random.nextInt(3) == 0
-                            ? "o" + (numbers + random.nextInt(3))
+                            ? "o" + (idSequence + random.nextInt(3))
                             : all.isEmpty()
                                     ? "unknown"
                                     : all.get(all.size() - 1 - random.nextInt(Math.min(8, all.size()))).id;
-            dependencies.add(random.nextInt(3) == 0 ? Dependency.onEndOf(on) : Dependency.onSuccessOf(on));
+            dependencies.add(random.nextInt(3) == 0 ? Dependency.onEndOf(dependencyId) : Dependency.onSuccessOf(dependencyId));
         }
         OperationOptions options = OperationOptions.defaults()
                 .withPriority(List.of(Priority.values()).get(random.nextInt(4)))
@@ -225,42 +225,42 @@ final class TurnWalk implements Effects {
                 random.nextInt(4) > 0,
                 random.nextInt(3) == 0,
                 now);
-        List<List<Deed>> attempts = new ArrayList<>();
+        List<List<Action>> attempts = new ArrayList<>();
         for (int i = 0; i <= options.retries(); i++) {
-            attempts.add(deeds(depth));
+            attempts.add(randomActions(depth));
         }
         operation.attempts = attempts;
         return operation;
     }
 
-    private List<Deed> deeds(int depth) {
-        List<Deed> deeds = new ArrayList<>();
+    private List<Action> randomActions(int depth) {
+        List<Action> randomActions = new ArrayList<>();
         for (int i = random.nextInt(3); i >= 0; i--) {
             int kind = random.nextInt(10);
             if (kind < 2 && depth < 3) {
                 // Admitted only when the body reaches this action, by which time its dependencies are known.
-                deeds.add(new Deed.Nest(create(List.of(), depth + 1, false), random.nextInt(3) > 0));
+                randomActions.add(new Action.Nest(create(List.of(), depth + 1, false), random.nextInt(3) > 0));
             } else if (kind == 3 && random.nextInt(8) == 0) {
-                deeds.add(new Deed.AwaitItself());
+                randomActions.add(new Action.AwaitSelf());
             } else if (kind == 2 && !all.isEmpty()) {
-                deeds.add(new Deed.Await(all.get(all.size() - 1 - random.nextInt(Math.min(6, all.size())))));
+                randomActions.add(new Action.Await(all.get(all.size() - 1 - random.nextInt(Math.min(6, all.size())))));
             } else {
-                deeds.add(new Deed.Work(random.nextInt(30) * MILLI));
+                randomActions.add(new Action.Work(random.nextInt(30) * MILLISECOND));
             }
         }
         if (depth == 0 && random.nextInt(4) == 0) {
-            deeds.add(new Deed.Commit(random.nextInt(30) * MILLI));
+            randomActions.add(new Action.Commit(random.nextInt(30) * MILLISECOND));
         }
-        deeds.add(random.nextInt(25) == 0 ? new Deed.Hang() : new Deed.End(random.nextInt(3) > 0));
-        return deeds;
+        randomActions.add(random.nextInt(25) == 0 ? new Action.Hang() : new Action.End(random.nextInt(3) > 0));
+        return randomActions;
     }
 
-    private void cancelSome() {
+    private void cancelRandom() {
         if (all.isEmpty()) {
             return;
         }
         WalkOperation operation = all.get(all.size() - 1 - random.nextInt(Math.min(10, all.size())));
-        say("cancel %s", operation.id);
+        log("cancel %s", operation.id);
         if (operation.settled == 0) {
             boolean isQueued = operation.hasNotBegun();
             boolean isCancelled =
@@ -277,9 +277,9 @@ final class TurnWalk implements Effects {
         if (!agenda.isEmpty() && random.nextInt(6) > 0) {
             Event next = agenda.poll();
             pass(next.at());
-            next.what().run();
+            next.action().run();
         } else {
-            pass(now + random.nextInt(10) * MILLI);
+            pass(now + random.nextInt(10) * MILLISECOND);
         }
     }
 
@@ -290,10 +290,10 @@ final class TurnWalk implements Effects {
             return lifecycle.tick(moment, this);
         });
         for (WalkOperation operation : List.copyOf(begun)) {
-            Step early = operation.early;
-            operation.early = null;
+            Step early = operation.earlyStep;
+            operation.earlyStep = null;
             if (early != null) {
-                take(operation, early);
+                perform(operation, early);
             }
         }
     }
@@ -301,26 +301,26 @@ final class TurnWalk implements Effects {
     // ---------------------------------------------------------------- effects
 
     @Override
-    public void begun(Turn turn, Moment moment) {
+    public void started(Turn turn, Moment moment) {
         WalkOperation operation = (WalkOperation) turn;
         if (operation.hasSlot) {
             invariants.checkGrant(operation);
             count("turns");
         }
         begun.add(operation);
-        after.add(() -> begin(operation));
+        pendingEffects.add(() -> begin(operation));
     }
 
     @Override
-    public void told(Turn turn, Ending how, @Nullable Object result) {
-        tell((WalkOperation) turn, how.outcome());
+    public void notifyCaller(Turn turn, Ending how, @Nullable Object result) {
+        notifyCaller((WalkOperation) turn, how.outcome());
     }
 
-    private void tell(WalkOperation operation, OperationOutcome outcome) {
-        operation.told++;
+    private void notifyCaller(WalkOperation operation, OperationOutcome outcome) {
+        operation.notifications++;
         operation.outcome = outcome;
         invariants.told(operation);
-        say("reported %s %s", operation.id, outcome);
+        log("reported %s %s", operation.id, outcome);
         count("reported " + outcome);
     }
 
@@ -329,21 +329,21 @@ final class TurnWalk implements Effects {
         WalkOperation operation = (WalkOperation) turn;
         operation.stopped = true;
         count("stopped");
-        if (run(operation).isBodyInside()) {
-            loseNested(operation);
+        if (run(operation).isBodyRunning()) {
+            invalidateNested(operation);
         }
-        boolean isBlocked = operation.nestedNow != null || operation.lentTo != null;
-        if (operation.inside
+        boolean isBlocked = operation.currentNested != null || operation.lentTo != null;
+        if (operation.isBodyRunning
                 && !isBlocked
-                && (operation.heedsStops || operation.awaits != null || operation.wantsKey != null)) {
+                && (operation.respondsToStop || operation.awaits != null || operation.wantsKey != null)) {
             operation.awaits = null;
             operation.waits = List.of();
-            plan(MILLI, operation, () -> leave(operation, false));
+            schedule(MILLISECOND, operation, () -> exitBody(operation, false));
         }
     }
 
     /** Invalidates nested successes that are waiting for their transaction when the enclosing operation is stopped. */
-    private void loseNested(WalkOperation operation) {
+    private void invalidateNested(WalkOperation operation) {
         for (WalkOperation nested : begun) {
             if (nested.outer == operation) {
                 nested.lost |= run(nested).awaitsTransaction() && nested.hasSucceeded();
@@ -355,9 +355,9 @@ final class TurnWalk implements Effects {
     public void stopRollback(Turn turn) {
         WalkOperation operation = (WalkOperation) turn;
         count("stopped rollbacks");
-        loseNested(operation);
-        if (operation.heedsStops) {
-            plan(MILLI, operation, () -> undone(operation, false));
+        invalidateNested(operation);
+        if (operation.respondsToStop) {
+            schedule(MILLISECOND, operation, () -> undone(operation, false));
         }
     }
 
@@ -372,11 +372,11 @@ final class TurnWalk implements Effects {
     @Override
     public void awaitsTransaction(Turn turn) {
         WalkOperation operation = (WalkOperation) turn;
-        operation.left = true;
+        operation.awaitsTransactionEnd = true;
         operation.slotReleased = true;
-        say("awaits its transaction %s", operation.id);
+        log("awaits its transaction %s", operation.id);
         count("left in a transaction");
-        after.add(() -> {
+        pendingEffects.add(() -> {
             if (!endsLater(operation, () -> {}) && operation.outer != null) {
                 returned(operation, (WalkOperation) operation.outer);
             }
@@ -387,17 +387,17 @@ final class TurnWalk implements Effects {
     public void settled(Turn turn, OperationReport report) {
         WalkOperation operation = (WalkOperation) turn;
         OperationOutcome outcome = report.outcome();
-        if (operation.told == 0) {
-            tell(operation, outcome);
+        if (operation.notifications == 0) {
+            notifyCaller(operation, outcome);
         }
         begun.remove(operation);
         operation.settled++;
         operation.epoch++;
         invariants.settled(operation, report);
-        say("settled %s root %s held %s", operation.id, operation.root.id, operation.root.keys);
+        log("settled %s root %s held %s", operation.id, operation.root.id, operation.root.keys);
         if (operation.run == null) {
             count("unstarted " + outcome);
-            after.add(() -> invariants.checkNeverBegun(operation, outcome, givenNow));
+            pendingEffects.add(() -> invariants.checkNeverBegun(operation, outcome, currentBatch));
         }
     }
 
@@ -405,7 +405,7 @@ final class TurnWalk implements Effects {
     public void stalled(Duration since, Moment moment) {}
 
     @Override
-    public void shortOfSlots() {}
+    public void slotShortage() {}
 
     @Override
     public void wakeAt(long nanos) {}
@@ -417,46 +417,46 @@ final class TurnWalk implements Effects {
         WalkOperation caller = (WalkOperation) (runsWithLender ? operation.lender : operation.outer);
         if (caller != null && caller.transaction != null) {
             operation.transaction = caller.transaction;
-        } else if ((caller == null || caller.nestedNow == operation) && random.nextInt(4) == 0) {
+        } else if ((caller == null || caller.currentNested == operation) && random.nextInt(4) == 0) {
             operation.transaction = new ArrayList<>();
         }
-        say(
+        log(
                 "begin %s key %s root %s holds %s%s",
                 operation.id,
                 operation.key,
                 operation.root.id,
                 operation.root.keys,
                 operation.outer == null ? "" : " within " + operation.outer.id);
-        take(operation, Objects.requireNonNull(operation.next));
+        perform(operation, Objects.requireNonNull(operation.next));
     }
 
-    private void take(WalkOperation operation, Step step) {
+    private void perform(WalkOperation operation, Step step) {
         if (step instanceof Step.Attempt attempt) {
             invariants.checkAttempt(operation);
             if (attempt.number() == 1 && operation.transaction != null) {
                 operation.transaction.add(operation);
-                operation.tookPartIn = operation.transaction;
+                operation.joinedTransaction = operation.transaction;
                 Caller thread = operation.transaction.get(0).caller;
                 operation.caller = thread == null ? new Caller() : thread;
                 run(operation).joinTransaction(false);
             }
-            operation.inside = true;
+            operation.isBodyRunning = true;
             operation.attempt = attempt.number();
-            operation.deed = 0;
+            operation.actionIndex = 0;
             count("attempts");
             next(operation);
         } else if (step instanceof Step.Pause pause) {
-            plan(
+            schedule(
                     Math.max(0, pause.until() - now),
                     operation,
-                    () -> take(operation, step(moment -> lifecycle.pauseOver(operation, moment, this))));
+                    () -> perform(operation, step(moment -> lifecycle.pauseElapsed(operation, moment, this))));
         } else if (step instanceof Step.Undo undo) {
             invariants.checkUndo(operation, undo);
             operation.undoing = true;
             int how = random.nextInt(10);
-            boolean nothing = undo.undoes().operation.rollback() == null;
-            if (how > 0 || healed || nothing) {
-                plan(random.nextInt(6) * MILLI, operation, () -> undone(operation, how > 3 || nothing));
+            boolean hasNoRollback = undo.target().operation.rollback() == null;
+            if (how > 0 || healed || hasNoRollback) {
+                schedule(random.nextInt(6) * MILLISECOND, operation, () -> undone(operation, how > 3 || hasNoRollback));
             } else {
                 count("hanging rollbacks");
             }
@@ -472,37 +472,37 @@ final class TurnWalk implements Effects {
     }
 
     /** Schedules the end of the transaction for some time after the first operation called in it has returned. */
-    private boolean endsLater(WalkOperation operation, Runnable then) {
+    private boolean endsLater(WalkOperation operation, Runnable continuation) {
         List<WalkOperation> transaction = operation.transaction;
         if (transaction == null || transaction.isEmpty() || transaction.get(0) != operation) {
             return false;
         }
-        boolean stays = random.nextBoolean();
-        count(stays ? "committed" : "rolled back");
+        boolean commits = random.nextBoolean();
+        count(commits ? "committed" : "rolled back");
         agenda.add(
-                new Event(now + random.nextInt(20) * MILLI, events++, () -> endTransaction(transaction, stays, then)));
+                new Event(now + random.nextInt(20) * MILLISECOND, eventSequence++, () -> endTransaction(transaction, commits, continuation)));
         return true;
     }
 
     /** Notifies the participants in reverse order of joining, each one after the previous one has finished. */
-    private void endTransaction(List<WalkOperation> transaction, boolean stays, Runnable then) {
+    private void endTransaction(List<WalkOperation> transaction, boolean commits, Runnable continuation) {
         if (transaction.isEmpty()) {
-            then.run();
+            continuation.run();
             return;
         }
         WalkOperation operation = transaction.remove(transaction.size() - 1);
-        say("transaction ends for %s, %s", operation.id, stays);
+        log("transaction ends for %s, %s", operation.id, commits);
         operation.transaction = null;
         if (operation.settled > 0) {
-            endTransaction(transaction, stays, then);
+            endTransaction(transaction, commits, continuation);
             return;
         }
-        operation.afterEnd = () -> endTransaction(transaction, stays, then);
-        operation.lost |= !stays && run(operation).awaitsTransaction() && operation.hasSucceeded();
-        take(operation, step(moment -> lifecycle.transactionEnded(operation, stays, moment, this)));
+        operation.afterEnd = () -> endTransaction(transaction, commits, continuation);
+        operation.lost |= !commits && run(operation).awaitsTransaction() && operation.hasSucceeded();
+        perform(operation, step(moment -> lifecycle.transactionEnded(operation, commits, moment, this)));
     }
 
-    private static Run run(WalkOperation operation) {
+    private static OperationRun run(WalkOperation operation) {
         return Objects.requireNonNull(operation.run);
     }
 
@@ -512,38 +512,38 @@ final class TurnWalk implements Effects {
         }
         operation.undoing = false;
         operation.epoch++;
-        WalkOperation undoes = invariants.undoing(operation);
+        WalkOperation target = invariants.undoing(operation);
         Throwable thrown = succeeds ? null : new IllegalStateException("undo");
-        Step step = step(moment -> lifecycle.undone(operation, undoes, thrown, true, moment, this));
+        Step step = step(moment -> lifecycle.undone(operation, target, thrown, true, moment, this));
         count(succeeds ? "undone" : "failed rollbacks");
         if (!(step instanceof Step.Pause pause) || pause.endsEarly()) {
-            invariants.undone(operation, undoes);
+            invariants.undone(operation, target);
         }
-        take(operation, step);
+        perform(operation, step);
     }
 
     // ---------------------------------------------------------------- bodies
 
     private void next(WalkOperation operation) {
-        Deed deed = operation.attempts.get(operation.attempt - 1).get(operation.deed);
-        if (deed instanceof Deed.Work work) {
-            plan(work.nanos(), operation, () -> goOn(operation));
-        } else if (deed instanceof Deed.Commit commit) {
+        Action nextAction = operation.attempts.get(operation.attempt - 1).get(operation.actionIndex);
+        if (nextAction instanceof Action.Work work) {
+            schedule(work.nanos(), operation, () -> resume(operation));
+        } else if (nextAction instanceof Action.Commit commit) {
             beginCommit(operation);
-            plan(commit.nanos(), operation, () -> goOn(operation));
-        } else if (deed instanceof Deed.End end) {
-            plan(0, operation, () -> leave(operation, end.succeeds()));
-        } else if (deed instanceof Deed.Hang) {
+            schedule(commit.nanos(), operation, () -> resume(operation));
+        } else if (nextAction instanceof Action.End end) {
+            schedule(0, operation, () -> exitBody(operation, end.succeeds()));
+        } else if (nextAction instanceof Action.Hang) {
             count("hanging bodies");
             if (healed) {
-                plan(0, operation, () -> leave(operation, true));
+                schedule(0, operation, () -> exitBody(operation, true));
             }
-        } else if (deed instanceof Deed.Nest nest) {
-            plan(0, operation, () -> nest(operation, nest.operation(), nest.isAwaited()));
-        } else if (deed instanceof Deed.AwaitItself) {
-            plan(0, operation, () -> await(operation, operation));
-        } else if (deed instanceof Deed.Await await) {
-            plan(0, operation, () -> await(operation, await.operation()));
+        } else if (nextAction instanceof Action.Nest nest) {
+            schedule(0, operation, () -> nest(operation, nest.operation(), nest.isAwaited()));
+        } else if (nextAction instanceof Action.AwaitSelf) {
+            schedule(0, operation, () -> await(operation, operation));
+        } else if (nextAction instanceof Action.Await await) {
+            schedule(0, operation, () -> await(operation, await.operation()));
         }
     }
 
@@ -551,102 +551,102 @@ final class TurnWalk implements Effects {
     private void beginCommit(WalkOperation operation) {
         if (!operation.hasNested(other -> !other.awaitsTransaction)) {
             operation.isCommitting = run(operation).beginCommit();
-            invariants.that(!operation.isCommitting || operation.told == 0, "%s commits after its caller was notified", operation);
+            invariants.require(!operation.isCommitting || operation.notifications == 0, "%s commits after its caller was notified", operation);
             count(operation.isCommitting ? "started commits" : "refused commits");
         }
     }
 
-    private void goOn(WalkOperation operation) {
-        if (operation.stopped && operation.heedsStops) {
-            leave(operation, false);
+    private void resume(WalkOperation operation) {
+        if (operation.stopped && operation.respondsToStop) {
+            exitBody(operation, false);
             return;
         }
-        operation.deed++;
+        operation.actionIndex++;
         next(operation);
     }
 
-    private void leaveIfHanging(WalkOperation operation) {
-        if (operation.inside
-                && operation.attempts.get(operation.attempt - 1).get(operation.deed) instanceof Deed.Hang) {
-            leave(operation, true);
+    private void exitIfHanging(WalkOperation operation) {
+        if (operation.isBodyRunning
+                && operation.attempts.get(operation.attempt - 1).get(operation.actionIndex) instanceof Action.Hang) {
+            exitBody(operation, true);
         }
         if (operation.undoing) {
             undone(operation, true);
         }
     }
 
-    private void leave(WalkOperation operation, boolean succeeds) {
-        if (!operation.inside) {
+    private void exitBody(WalkOperation operation, boolean succeeds) {
+        if (!operation.isBodyRunning) {
             return;
         }
         operation.epoch++;
-        operation.inside = false;
+        operation.isBodyRunning = false;
         operation.isCommitting = false;
         operation.awaits = null;
         operation.waits = List.of();
         if (operation.wantsKey != null) {
-            turns.book.queue.wantNoMore(operation.wantsKey, operation.root);
+            turns.registry.queue.removeWaiter(operation.wantsKey, operation.root);
             operation.wantsKey = null;
         }
-        say("exits %s %s", operation.id, succeeds);
+        log("exits %s %s", operation.id, succeeds);
         if (!succeeds) {
-            loseNested(operation);
+            invalidateNested(operation);
         }
         Throwable thrown = succeeds ? null : new IllegalStateException("body");
-        take(
+        perform(
                 operation,
-                step(moment -> lifecycle.bodyLeft(operation, operation.attempt, true, "result", thrown, moment, this)));
+                step(moment -> lifecycle.bodyExited(operation, operation.attempt, true, "result", thrown, moment, this)));
     }
 
     private void nest(WalkOperation outer, WalkOperation template, boolean isAwaited) {
         if (outer.stopped) {
-            leave(outer, false);
+            exitBody(outer, false);
             return;
         }
         boolean isNew = template.run == null && template.outer == null && template.settled == 0;
         WalkOperation created = isNew ? template : create(List.of(), 3, false);
         boolean hasKey = created.key != null
                 && outer.transaction != null
-                && outer.transaction.stream().anyMatch(earlier -> earlier.left && created.key.equals(earlier.key));
+                && outer.transaction.stream().anyMatch(earlier -> earlier.awaitsTransactionEnd && created.key.equals(earlier.key));
         WalkOperation nested = hasKey ? created.withoutKey() : created;
         Admission admission = step(moment -> {
-            Admission answer = lifecycle.nest(nested, outer, moment, this);
+            Admission decision = lifecycle.nest(nested, outer, moment, this);
             if (nested.run != null) {
                 resolve(nested);
-                know(nested);
+                register(nested);
                 count("nested");
                 if (isAwaited) {
-                    outer.nestedNow = nested;
+                    outer.currentNested = nested;
                 } else {
                     outer.unblocked(new Wait.OnTurn(nested));
                 }
             }
-            return answer;
+            return decision;
         });
         if (admission instanceof Admission.Blocked blocked) {
-            if (blocked.by() instanceof Wait.OnKey onKey) {
+            if (blocked.blocker() instanceof Wait.OnKey onKey) {
                 awaitKey(outer, onKey, nested, isAwaited);
             } else {
-                block(outer, blocked.by(), () -> nest(outer, nested, isAwaited));
+                block(outer, blocked.blocker(), () -> nest(outer, nested, isAwaited));
             }
         } else if (nested.run == null) {
             count(admission instanceof Admission.Refused ? "refused nested" : "skipped nested");
-            leave(outer, false);
+            exitBody(outer, false);
         } else if (!isAwaited) {
             count("nested concurrently with the body");
-            goOn(outer);
+            resume(outer);
         }
     }
 
     private void awaitKey(WalkOperation outer, Wait.OnKey wait, WalkOperation nested, boolean isAwaited) {
         if (unblock(outer, wait) instanceof Unblocking.Deadlock) {
             count("deadlocks");
-            leave(outer, false);
+            exitBody(outer, false);
             return;
         }
         outer.waits = List.of();
         outer.blockedBy(wait);
-        turns.book.queue.want(wait.key(), outer.root);
+        turns.registry.queue.addWaiter(wait.key(), outer.root);
         outer.wantsKey = wait.key();
         poll(outer, wait.key(), nested, isAwaited);
     }
@@ -660,14 +660,14 @@ final class TurnWalk implements Effects {
 
     /** Polls until the key has been granted to the outer operation. */
     private void poll(WalkOperation outer, String key, WalkOperation nested, boolean isAwaited) {
-        plan(MILLI, outer, () -> {
-            if (turns.book.queue.holder(key) == outer.root) {
+        schedule(MILLISECOND, outer, () -> {
+            if (turns.registry.queue.holder(key) == outer.root) {
                 outer.wantsKey = null;
                 outer.waits = List.of();
                 nest(outer, nested, isAwaited);
             } else if (unblock(outer, new Wait.OnKey(key)) instanceof Unblocking.Deadlock) {
                 count("deadlocks");
-                leave(outer, false);
+                exitBody(outer, false);
             } else {
                 poll(outer, key, nested, isAwaited);
             }
@@ -675,12 +675,12 @@ final class TurnWalk implements Effects {
     }
 
     private void await(WalkOperation operation, WalkOperation target) {
-        if (target.told > 0 || target.settled > 0) {
-            goOn(operation);
+        if (target.notifications > 0 || target.settled > 0) {
+            resume(operation);
             return;
         }
-        if (turns.book.find(target.id) != target) {
-            goOn(operation);
+        if (turns.registry.find(target.id) != target) {
+            resume(operation);
             return;
         }
         operation.awaits = target;
@@ -688,12 +688,12 @@ final class TurnWalk implements Effects {
     }
 
     /** Lends the turn, waits, or fails with a deadlock. */
-    private void block(WalkOperation operation, Wait wait, Runnable again) {
+    private void block(WalkOperation operation, Wait wait, Runnable retry) {
         operation.waits = List.of();
         Unblocking unblocking = unblock(operation, wait);
         if (unblocking instanceof Unblocking.Deadlock) {
             count("deadlocks");
-            leave(operation, false);
+            exitBody(operation, false);
             return;
         }
         operation.blockedBy(wait);
@@ -707,31 +707,31 @@ final class TurnWalk implements Effects {
                 return lent;
             });
         }
-        plan(MILLI, operation, again);
+        schedule(MILLISECOND, operation, retry);
     }
 
     /**
      * Schedules an action of an operation's body. The action is dropped if another event affects the operation first.
      */
-    private void plan(long in, WalkOperation operation, Runnable what) {
+    private void schedule(long delayNanos, WalkOperation operation, Runnable action) {
         int epoch = operation.epoch;
-        agenda.add(new Event(now + in, events++, () -> {
+        agenda.add(new Event(now + delayNanos, eventSequence++, () -> {
             if (operation.epoch != epoch || operation.settled > 0) {
                 return;
             }
-            if (operation.lentTo != null && isAt(operation.lentTo)) {
+            if (operation.lentTo != null && isStillBorrowing(operation.lentTo)) {
                 // The operation's thread is still busy with the operation that borrowed the turn.
-                plan(MILLI, operation, what);
+                schedule(MILLISECOND, operation, action);
                 return;
             }
             operation.lentTo = null;
-            what.run();
+            action.run();
         }));
     }
 
     /** Whether the given operation has not yet returned the turn that it borrowed. */
-    private static boolean isAt(WalkOperation lent) {
-        return lent.settled == 0 && !(lent.left && !lent.boundToThread);
+    private static boolean isStillBorrowing(WalkOperation lent) {
+        return lent.settled == 0 && !(lent.awaitsTransactionEnd && !lent.boundToThread);
     }
 
     // ---------------------------------------------------------------- completion
@@ -740,12 +740,12 @@ final class TurnWalk implements Effects {
         WalkOperation outer = (WalkOperation) operation.outer;
         if (outer != null
                 && run(operation).hasSucceeded()
-                && (run(outer).isBodyInside() || run(outer).awaitsTransaction())) {
+                && (run(outer).isBodyRunning() || run(outer).awaitsTransaction())) {
             outer.toUndo.addAll(operation.toUndo);
             outer.toUndo.add(operation);
         }
         Runnable returned = outer == null ? () -> {} : () -> returned(operation, outer);
-        if (operation.left || !endsLater(operation, returned)) {
+        if (operation.awaitsTransactionEnd || !endsLater(operation, returned)) {
             returned.run();
         }
         Runnable next = operation.afterEnd;
@@ -759,16 +759,16 @@ final class TurnWalk implements Effects {
     private void returned(WalkOperation operation, WalkOperation outer) {
         if (outer.awaitsNested) {
             outer.awaitsNested = false;
-            take(outer, step(moment -> lifecycle.nestedLeft(outer, moment, this)));
-        } else if (outer.nestedNow == operation) {
-            outer.nestedNow = null;
+            perform(outer, step(moment -> lifecycle.nestedExited(outer, moment, this)));
+        } else if (outer.currentNested == operation) {
+            outer.currentNested = null;
             outer.waits = List.of();
-            boolean passesOn = operation.outcome != OperationOutcome.SUCCEEDED && random.nextBoolean();
-            plan(0, outer, () -> {
-                if (passesOn || outer.stopped) {
-                    leave(outer, false);
+            boolean propagates = operation.outcome != OperationOutcome.SUCCEEDED && random.nextBoolean();
+            schedule(0, outer, () -> {
+                if (propagates || outer.stopped) {
+                    exitBody(outer, false);
                 } else {
-                    goOn(outer);
+                    resume(outer);
                 }
             });
         }
@@ -778,11 +778,11 @@ final class TurnWalk implements Effects {
         counts.merge(event, 1, Integer::sum);
     }
 
-    private void say(String format, @Nullable Object... who) {
+    private void log(String format, @Nullable Object... arguments) {
         if (trace != null) {
-            trace.append(now / MILLI)
+            trace.append(now / MILLISECOND)
                     .append(' ')
-                    .append(String.format(format, who))
+                    .append(String.format(format, arguments))
                     .append('\n');
         }
     }

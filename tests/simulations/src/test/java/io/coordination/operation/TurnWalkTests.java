@@ -17,10 +17,10 @@ class TurnWalkTests {
     static final int SEEDS = Integer.getInteger("walk.seeds", 600);
 
     @Test
-    void noHistoryBreaksTheRules() {
-        Long one = Long.getLong("walk.seed");
+    void noHistoryViolatesTheRules() {
+        Long fixedSeed = Long.getLong("walk.seed");
         Map<String, Integer> counts = new TreeMap<>();
-        for (long seed = one == null ? 0 : one; seed < (one == null ? SEEDS : one + 1); seed++) {
+        for (long seed = fixedSeed == null ? 0 : fixedSeed; seed < (fixedSeed == null ? SEEDS : fixedSeed + 1); seed++) {
             try {
                 new TurnWalk(seed, counts, false).run();
             } catch (RuntimeException violation) {
@@ -28,12 +28,12 @@ class TurnWalkTests {
                         "seed " + seed + ": " + violation + "\nReproduce with -Dwalk.seed=" + seed + "\n" + trace(seed),
                         violation);
             }
-            if (one != null) {
+            if (fixedSeed != null) {
                 System.out.println(trace(seed));
             }
         }
-        System.out.println("operation walks: " + (one == null ? SEEDS : 1) + ", " + counts);
-        if (one == null) {
+        System.out.println("operation walks: " + (fixedSeed == null ? SEEDS : 1) + ", " + counts);
+        if (fixedSeed == null) {
             assertThat(counts.get("turns")).isGreaterThan(SEEDS * 5);
             assertThat(counts.get("nested")).isGreaterThan(SEEDS);
             assertThat(counts.get("lent")).isGreaterThan(SEEDS / 20);
@@ -54,7 +54,7 @@ class TurnWalkTests {
     }
 
     @Test
-    void theSameSeedGivesTheSameTrace() {
+    void sameSeedProducesTheSameTrace() {
         for (long seed = 0; seed < 20; seed++) {
             assertThat(trace(seed)).isNotEmpty().isEqualTo(trace(seed));
         }

@@ -14,75 +14,75 @@ final class WalkInvariants {
 
     private final TurnWalk walk;
     private final Map<WalkOperation, WalkOperation> undoing = new HashMap<>();
-    private final Map<WalkOperation, Boolean> ownUndone = new HashMap<>();
+    private final Map<WalkOperation, Boolean> selfUndone = new HashMap<>();
 
     WalkInvariants(TurnWalk walk) {
         this.walk = walk;
     }
 
-    void that(boolean holds, String violation, @Nullable Object... who) {
-        if (!holds) {
-            throw new IllegalStateException(String.format(violation, who));
+    void require(boolean condition, String violation, @Nullable Object... arguments) {
+        if (!condition) {
+            throw new IllegalStateException(String.format(violation, arguments));
         }
     }
 
     void check() {
         int slots = 0;
-        int slotsOfAll = 0;
+        int nonCriticalSlots = 0;
         Map<String, List<WalkOperation>> keys = new HashMap<>();
         for (WalkOperation operation : walk.begun) {
             boolean hasOwnTurn = operation.outer == null && !operation.lent && !operation.slotReleased;
             slots += hasOwnTurn ? 1 : 0;
-            slotsOfAll += hasOwnTurn && !operation.slotOfCritical ? 1 : 0;
+            nonCriticalSlots += hasOwnTurn && !operation.hasCriticalSlot ? 1 : 0;
             if (operation.key != null && !((WalkOperation) operation.root).keysReleased) {
-                List<WalkOperation> others = keys.computeIfAbsent(operation.key, unused -> new ArrayList<>());
-                for (WalkOperation other : others) {
-                    that(
+                List<WalkOperation> competitors = keys.computeIfAbsent(operation.key, unused -> new ArrayList<>());
+                for (WalkOperation other : competitors) {
+                    require(
                             isWithin(operation, other)
                                     || isWithin(other, operation)
-                                    || operation.tookPartIn != null && operation.tookPartIn == other.tookPartIn,
+                                    || operation.joinedTransaction != null && operation.joinedTransaction == other.joinedTransaction,
                             "two at a time have the key %s: %s, %s",
                             operation.key,
                             other,
                             operation);
                 }
-                others.add(operation);
+                competitors.add(operation);
             }
-            that(!(operation.inside && operation.undoing), "a rollback runs while its body is still running: %s", operation);
+            require(!(operation.isBodyRunning && operation.undoing), "a rollback runs while its body is still running: %s", operation);
         }
-        that(slots <= walk.rules.concurrency(), "more run than there are slots");
-        that(slotsOfAll <= walk.rules.slotsForAll(), "the slot for critical operations was taken by another one");
+        require(slots <= walk.rules.concurrency(), "more run than there are slots");
+        require(nonCriticalSlots <= walk.rules.nonCriticalSlots(), "the slot for critical operations was taken by another one");
         for (WalkOperation operation : walk.all) {
             if (operation.state == Turn.State.WAITING
                     && operation.outer == null
-                    && walk.turns.book.find(operation.id) == operation) {
+                    && walk.turns.registry.find(operation.id) == operation) {
                 checkWaiting(operation);
             }
         }
     }
 
     /** Whether the first operation runs within the other one or in a turn lent by it, at any depth. */
-    private static boolean isWithin(WalkOperation one, WalkOperation other) {
-        WalkOperation at = one;
-        while (at != null && at != other) {
-            at = (WalkOperation) (at.outer != null ? at.outer : at.lender);
+    private static boolean isWithin(WalkOperation first, WalkOperation other) {
+        WalkOperation current = first;
+        while (current != null && current != other) {
+            current = (WalkOperation) (current.outer != null ? current.outer : current.lender);
         }
-        return at == other;
+        return current == other;
     }
 
     private void checkWaiting(WalkOperation operation) {
         boolean isMissing = false;
-        for (Map.Entry<Dependency, WalkOperation> entry : operation.comesAfter.entrySet()) {
+        for (Map.Entry<Dependency, WalkOperation> entry : operation.prerequisites.entrySet()) {
             WalkOperation other = entry.getValue();
-            boolean isOver = isOverFor(operation, other);
-            isMissing |= !isOver;
-            that(
+            boolean isFinished = isFinishedFor(operation, other);
+            isMissing |= !isFinished;
+            require(
                     !(needsSuccess(entry.getKey()) && other.settled > 0 && !other.hasSucceeded()),
                     "%s waits for %s, which did not succeed",
                     operation,
                     other);
         }
-        that(isMissing, "%s waits for nothing", operation);
+        require(isMissing, "%s waits for nothing", operation);
     }
 
     private static boolean needsSuccess(Dependency dependency) {
@@ -93,7 +93,7 @@ final class WalkInvariants {
      * A successful nested operation counts as finished only when the outermost one does, except for operations that
      * share its outcome.
      */
-    private static boolean isOverFor(WalkOperation operation, WalkOperation other) {
+    private static boolean isFinishedFor(WalkOperation operation, WalkOperation other) {
         boolean sharesFate = operation.outer != null && other.outermost() == operation.outermost();
         return hasReturned(other)
                 && (other.outer == null
@@ -106,16 +106,16 @@ final class WalkInvariants {
 
     /** A dependent may come from the same transaction, so it does not wait for the transaction to complete. */
     private static boolean hasReturned(WalkOperation operation) {
-        return operation.settled > 0 || operation.left;
+        return operation.settled > 0 || operation.awaitsTransactionEnd;
     }
 
     void checkGrant(WalkOperation granted) {
-        for (Turn turn : walk.turns.book.unbegun()) {
+        for (Turn turn : walk.turns.registry.unstarted()) {
             WalkOperation other = (WalkOperation) turn;
             boolean isReady = other.state == Turn.State.QUEUED
-                    && (other.key == null || walk.turns.book.queue.holder(other.key) == null);
+                    && (other.key == null || walk.turns.registry.queue.holder(other.key) == null);
             if (isReady) {
-                that(mayComeBefore(granted, other), "%s came before %s", granted, other);
+                require(mayComeBefore(granted, other), "%s came before %s", granted, other);
             }
         }
     }
@@ -123,23 +123,23 @@ final class WalkInvariants {
     /**
      * Checks the guaranteed order: one priority level equals the aging interval, and critical operations come first.
      */
-    private boolean mayComeBefore(WalkOperation one, WalkOperation other) {
-        int level = one.priority.compareTo(other.priority);
-        if (walk.rules.agingNanos() == 0 || one.priority == Priority.CRITICAL || other.priority == Priority.CRITICAL) {
-            return level < 0 || level == 0 && one.sequence < other.sequence;
+    private boolean mayComeBefore(WalkOperation first, WalkOperation other) {
+        int level = first.priority.compareTo(other.priority);
+        if (walk.rules.agingNanos() == 0 || first.priority == Priority.CRITICAL || other.priority == Priority.CRITICAL) {
+            return level < 0 || level == 0 && first.sequence < other.sequence;
         }
-        long overtakes = one.submittedAt - other.submittedAt;
+        long overtakes = first.submittedAt - other.submittedAt;
         long bound = -(long) level * walk.rules.agingNanos();
-        return overtakes < bound || overtakes == bound && one.sequence < other.sequence;
+        return overtakes < bound || overtakes == bound && first.sequence < other.sequence;
     }
 
     void checkNoTurnIsLost() {
-        for (Turn turn : walk.turns.book.unbegun()) {
+        for (Turn turn : walk.turns.registry.unstarted()) {
             if (turn.state == Turn.State.QUEUED
-                    && (turn.key == null || walk.turns.book.queue.holder(turn.key) == null)
+                    && (turn.key == null || walk.turns.registry.queue.holder(turn.key) == null)
                     && runningSlots(false) < walk.rules.concurrency()
-                    && (turn.priority == Priority.CRITICAL || runningSlots(true) < walk.rules.slotsForAll())) {
-                that(false, "a slot is free and %s is ready, but has no turn", turn);
+                    && (turn.priority == Priority.CRITICAL || runningSlots(true) < walk.rules.nonCriticalSlots())) {
+                require(false, "a slot is free and %s is ready, but has no turn", turn);
             }
         }
     }
@@ -148,43 +148,43 @@ final class WalkInvariants {
         int slots = 0;
         for (WalkOperation operation : walk.begun) {
             boolean counts = operation.outer == null && !operation.lent && !operation.slotReleased;
-            slots += counts && !(notCritical && operation.slotOfCritical) ? 1 : 0;
+            slots += counts && !(notCritical && operation.hasCriticalSlot) ? 1 : 0;
         }
         return slots;
     }
 
     /** Checks that all prerequisites of an attempt have finished. */
     void checkAttempt(WalkOperation operation) {
-        that(!operation.inside && !operation.undoing, "a body begins while it is already running: %s", operation);
-        that(operation.told == 0 && operation.settled == 0, "a body begins after its caller was told: %s", operation);
-        operation.comesAfter.forEach((dependency, other) -> {
-            that(isOverFor(operation, other), "%s began before %s had finished", operation, other);
+        require(!operation.isBodyRunning && !operation.undoing, "a body begins while it is already running: %s", operation);
+        require(operation.notifications == 0 && operation.settled == 0, "a body begins after its caller was told: %s", operation);
+        operation.prerequisites.forEach((dependency, other) -> {
+            require(isFinishedFor(operation, other), "%s began before %s had finished", operation, other);
             boolean succeeded = other.hasSucceeded()
-                    && (!other.undone || other.outermost().left)
+                    && (!other.undone || other.outermost().awaitsTransactionEnd)
                     && (other.outer == null || other.outermost().hasSucceeded() || other.outermost().settled == 0);
-            that(!needsSuccess(dependency) || succeeded, "%s began although %s did not succeed", operation, other);
+            require(!needsSuccess(dependency) || succeeded, "%s began although %s did not succeed", operation, other);
         });
     }
 
     void checkUndo(WalkOperation operation, Step.Undo undo) {
-        WalkOperation undoes = (WalkOperation) undo.undoes();
-        undoing.put(operation, undoes);
-        that(!operation.inside, "a rollback runs while its body is still running: %s", operation);
-        that(
+        WalkOperation target = (WalkOperation) undo.target();
+        undoing.put(operation, target);
+        require(!operation.isBodyRunning, "a rollback runs while its body is still running: %s", operation);
+        require(
                 operation.transaction == null || operation.attempt <= operation.options.retries(),
                 "a rollback runs in the transaction of its caller: %s",
                 operation);
         for (WalkOperation other : walk.begun) {
-            that(
-                    !(other.inside && other.outer == operation),
+            require(
+                    !(other.isBodyRunning && other.outer == operation),
                     "a rollback runs while a nested operation is still running: %s",
                     operation);
         }
-        if (undoes == operation) {
-            that(!ownUndone.containsKey(operation), "%s is undone twice", operation);
+        if (target == operation) {
+            require(!selfUndone.containsKey(operation), "%s is undone twice", operation);
         } else {
             int last = operation.toUndo.size() - 1;
-            that(last >= 0 && operation.toUndo.get(last) == undoes, "%s is undone out of order", undoes);
+            require(last >= 0 && operation.toUndo.get(last) == target, "%s is undone out of order", target);
         }
     }
 
@@ -192,23 +192,23 @@ final class WalkInvariants {
         return Objects.requireNonNull(undoing.get(operation));
     }
 
-    void undone(WalkOperation operation, WalkOperation undoes) {
-        if (undoes == operation) {
-            ownUndone.put(operation, true);
+    void undone(WalkOperation operation, WalkOperation target) {
+        if (target == operation) {
+            selfUndone.put(operation, true);
         } else {
             operation.toUndo.remove(operation.toUndo.size() - 1);
-            undoes.undone = true;
+            target.undone = true;
         }
     }
 
     void told(WalkOperation operation) {
-        that(operation.told == 1, "%s was told twice", operation);
-        that(!operation.isCommitting, "%s was %s during its commit", operation, operation.outcome);
+        require(operation.notifications == 1, "%s was told twice", operation);
+        require(!operation.isCommitting, "%s was %s during its commit", operation, operation.outcome);
     }
 
     void settled(WalkOperation operation, OperationReport report) {
-        that(operation.settled == 1, "%s was settled twice", operation);
-        that(
+        require(operation.settled == 1, "%s was settled twice", operation);
+        require(
                 report.outcome() == operation.outcome,
                 "%s was told %s, then %s",
                 operation,
@@ -216,39 +216,39 @@ final class WalkInvariants {
                 report.outcome());
         boolean began = report.body() == BodyOutcome.SUCCEEDED || report.body() == BodyOutcome.FAILED;
         boolean counts = operation.hasSucceeded() && !operation.lost;
-        that(
+        require(
                 counts
                         || !began
                         || operation.operation.rollback() == null
-                        || ownUndone.containsKey(operation)
+                        || selfUndone.containsKey(operation)
                         || !report.rollbacks().isEmpty(),
                 "%s was not undone",
                 operation);
     }
 
-    void checkNeverBegun(WalkOperation operation, OperationOutcome outcome, List<WalkOperation> by) {
+    void checkNeverBegun(WalkOperation operation, OperationOutcome outcome, List<WalkOperation> submitted) {
         if (outcome == OperationOutcome.EVICTED) {
-            checkEvicted(operation, by);
+            checkEvicted(operation, submitted);
         } else if (outcome == OperationOutcome.SKIPPED) {
             boolean hasReason = operation.operation.dependencies().stream().anyMatch(WalkInvariants::needsSuccess);
-            that(hasReason, "%s was skipped although it needs nobody's success", operation);
+            require(hasReason, "%s was skipped although it needs nobody's success", operation);
         }
     }
 
     /** An operation may be evicted only for a more urgent one. */
-    private void checkEvicted(WalkOperation evicted, List<WalkOperation> by) {
-        that(
-                by.stream().anyMatch(operation -> operation.given.compareTo(evicted.priority) < 0),
+    private void checkEvicted(WalkOperation evicted, List<WalkOperation> submitted) {
+        require(
+                submitted.stream().anyMatch(operation -> operation.requestedPriority.compareTo(evicted.priority) < 0),
                 "%s was evicted although no submitted operation is more urgent",
                 evicted);
-        that(
-                by.stream().noneMatch(operation -> needs(operation, evicted)),
+        require(
+                submitted.stream().noneMatch(operation -> needs(operation, evicted)),
                 "%s was evicted by one that needs it",
                 evicted);
     }
 
     private static boolean needs(WalkOperation operation, WalkOperation other) {
-        return operation.comesAfter.values().stream()
+        return operation.prerequisites.values().stream()
                 .anyMatch(first -> first == other || first.settled == 0 && needs(first, other));
     }
 
@@ -284,41 +284,41 @@ final class WalkInvariants {
     boolean dependsOnUnknown(WalkOperation operation, List<WalkOperation> batch) {
         return operation.operation.dependencies().stream()
                 .anyMatch(dependency ->
-                        find(batch, dependency.id()) == null && !walk.lastOfId.containsKey(dependency.id()));
+                        find(batch, dependency.id()) == null && !walk.latestById.containsKey(dependency.id()));
     }
 
     /**
      * The number of waiting operations must not exceed the capacity, less the part reserved for critical operations.
      */
-    void checkRoom(List<WalkOperation> batch) {
-        that(walk.turns.book.unbegunCount() <= walk.rules.capacity(), "more wait than there are places");
-        boolean hasOthers = batch.stream()
+    void checkCapacity(List<WalkOperation> batch) {
+        require(walk.turns.registry.unstartedCount() <= walk.rules.capacity(), "more wait than there are places");
+        boolean hasNonCritical = batch.stream()
                 .anyMatch(operation ->
-                        operation.given != Priority.CRITICAL && operation.hasNotBegun() && operation.told == 0);
-        long others = walk.turns.book.unbegun().stream()
-                .filter(turn -> ((WalkOperation) turn).given != Priority.CRITICAL)
+                        operation.requestedPriority != Priority.CRITICAL && operation.hasNotBegun() && operation.notifications == 0);
+        long competitors = walk.turns.registry.unstarted().stream()
+                .filter(turn -> ((WalkOperation) turn).requestedPriority != Priority.CRITICAL)
                 .count();
-        that(
-                !hasOthers || others <= walk.rules.capacity() - walk.rules.reservedForCritical(),
+        require(
+                !hasNonCritical || competitors <= walk.rules.capacity() - walk.rules.reservedForCritical(),
                 "a place for critical operations was taken by another one");
     }
 
     /** Checks that every operation has finished and that no state is left behind. */
     void checkEnd() {
         for (WalkOperation operation : walk.all) {
-            that(operation.told == 1 && operation.settled == 1, "%s never came to its end", operation);
+            require(operation.notifications == 1 && operation.settled == 1, "%s never came to its end", operation);
         }
-        that(walk.turns.book.unbegunCount() == 0, "queued turns are left over");
-        that(walk.turns.slotsTaken() == 0, "a slot is left taken");
+        require(walk.turns.registry.unstartedCount() == 0, "queued turns are left over");
+        require(walk.turns.slotsTaken() == 0, "a slot is left taken");
         for (int i = 0; i < 3; i++) {
-            that(
-                    walk.turns.book.queue.holder("k" + i) == null,
+            require(
+                    walk.turns.registry.queue.holder("k" + i) == null,
                     "k%s is left taken by %s",
                     i,
-                    walk.turns.book.queue.holder("k" + i));
+                    walk.turns.registry.queue.holder("k" + i));
         }
-        that(walk.turns.book.queue.keys() == 0, "a key is left taken");
-        that(walk.turns.book.active.isEmpty(), "an id is left in use");
-        that(walk.turns.book.ended.size() <= walk.rules.remembered(), "more ids are remembered than the limit allows");
+        require(walk.turns.registry.queue.keys() == 0, "a key is left taken");
+        require(walk.turns.registry.active.isEmpty(), "an id is left in use");
+        require(walk.turns.registry.ended.size() <= walk.rules.maxRetainedIds(), "more ids are remembered than the limit allows");
     }
 }

@@ -10,34 +10,34 @@ import org.jspecify.annotations.Nullable;
 final class WalkOperation extends Turn {
 
     /** One of the actions that a body performs in sequence. */
-    sealed interface Deed {
+    sealed interface Action {
 
-        record Work(long nanos) implements Deed {}
+        record Work(long nanos) implements Action {}
 
         /** @param isAwaited whether the body waits for the nested operation to finish before continuing */
-        record Nest(WalkOperation operation, boolean isAwaited) implements Deed {}
+        record Nest(WalkOperation operation, boolean isAwaited) implements Action {}
 
-        record AwaitItself() implements Deed {}
+        record AwaitSelf() implements Action {}
 
-        record Await(WalkOperation operation) implements Deed {}
+        record Await(WalkOperation operation) implements Action {}
 
         /** Writes the success to a journal, which takes some time. */
-        record Commit(long nanos) implements Deed {}
+        record Commit(long nanos) implements Action {}
 
-        record End(boolean succeeds) implements Deed {}
+        record End(boolean succeeds) implements Action {}
 
         /** Blocks until the walk is healed. */
-        record Hang() implements Deed {}
+        record Hang() implements Action {}
     }
 
-    final boolean heedsStops;
-    final Priority given;
+    final boolean respondsToStop;
+    final Priority requestedPriority;
 
-    List<List<Deed>> attempts = List.of();
+    List<List<Action>> attempts = List.of();
     /** The operations that its dependencies referred to when it was accepted. */
-    final Map<Dependency, WalkOperation> comesAfter = new HashMap<>();
+    final Map<Dependency, WalkOperation> prerequisites = new HashMap<>();
 
-    boolean inside;
+    boolean isBodyRunning;
     boolean undoing;
     boolean isCommitting;
     /** Whether it ran nested in another operation, succeeded, and was rolled back with that operation. */
@@ -52,7 +52,7 @@ final class WalkOperation extends Turn {
 
     /** A step that a mutated state machine has started on its own. */
     @Nullable
-    Step early;
+    Step earlyStep;
 
     /**
      * The operations that participate in the transaction in which its body runs, starting with the first one called in
@@ -63,17 +63,17 @@ final class WalkOperation extends Turn {
 
     /** Like {@link #transaction}, but retained after the transaction has completed. */
     @Nullable
-    List<WalkOperation> tookPartIn;
+    List<WalkOperation> joinedTransaction;
 
     /** Whether its body has returned and it is waiting for the transaction. */
-    boolean left;
+    boolean awaitsTransactionEnd;
     /** Whether its transaction was rolled back, or an enclosing operation has since failed. */
     boolean lost;
 
     @Nullable
     Runnable afterEnd;
 
-    int told;
+    int notifications;
     int settled;
 
     @Nullable
@@ -81,7 +81,7 @@ final class WalkOperation extends Turn {
     /** Incremented on each event of the body, which invalidates previously scheduled events. */
     int epoch;
 
-    int deed;
+    int actionIndex;
     int attempt;
     /** The operation that its body is waiting for. */
     @Nullable
@@ -91,7 +91,7 @@ final class WalkOperation extends Turn {
     String wantsKey;
 
     @Nullable
-    WalkOperation nestedNow;
+    WalkOperation currentNested;
 
     @Nullable
     WalkOperation lentTo;
@@ -106,7 +106,7 @@ final class WalkOperation extends Turn {
             List<Dependency> dependencies,
             OperationOptions options,
             boolean hasRollback,
-            boolean heedsStops,
+            boolean respondsToStop,
             boolean boundToThread,
             long now) {
         super(
@@ -117,8 +117,8 @@ final class WalkOperation extends Turn {
                 boundToThread,
                 OperationSurroundings.Surrounding.NONE,
                 now);
-        this.heedsStops = heedsStops;
-        this.given = options.priority();
+        this.respondsToStop = respondsToStop;
+        this.requestedPriority = options.priority();
     }
 
     private static Operation<?> operation(
@@ -137,7 +137,7 @@ final class WalkOperation extends Turn {
                 operation.dependencies(),
                 options,
                 operation.rollback() != null,
-                heedsStops,
+                respondsToStop,
                 boundToThread,
                 submittedAt);
         copy.attempts = attempts;
@@ -149,6 +149,6 @@ final class WalkOperation extends Turn {
     }
 
     WalkOperation outermost() {
-        return (WalkOperation) top();
+        return (WalkOperation) outermostOperation();
     }
 }

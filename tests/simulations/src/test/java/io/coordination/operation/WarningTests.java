@@ -35,7 +35,7 @@ class WarningTests {
                     .withCancelGrace(SECOND)));
 
     @BeforeEach
-    void listen() {
+    void attachAppender() {
         logged.start();
         log.addAppender(logged);
         log.setAdditive(false);
@@ -43,7 +43,7 @@ class WarningTests {
     }
 
     @AfterEach
-    void listenNoMore() {
+    void detachAppender() {
         ops.close();
         log.setLevel(null);
         log.setAdditive(true);
@@ -57,11 +57,11 @@ class WarningTests {
 
     private List<ILoggingEvent> otherWarnings() {
         return logged.list.stream()
-                .filter(warning -> !warningsOfSlots().contains(warning.getFormattedMessage()))
+                .filter(warning -> !slotWarnings().contains(warning.getFormattedMessage()))
                 .toList();
     }
 
-    private List<String> warningsOfSlots() {
+    private List<String> slotWarnings() {
         return logged.list.stream()
                 .map(ILoggingEvent::getFormattedMessage)
                 .filter(text -> text.contains("coordination.operations.concurrency"))
@@ -70,38 +70,38 @@ class WarningTests {
 
     /** Queues an operation behind one with the key "anna", and lets it wait for the given time. */
     private void waitBehindAnna(String key, Duration time) throws Exception {
-        CountDownLatch leave = new CountDownLatch(1);
-        ops.submitAndEnter(Operation.of("first", context -> {
-                    ops.enter();
-                    leave.await();
+        CountDownLatch release = new CountDownLatch(1);
+        ops.submitAndAwaitEntry(Operation.of("first", context -> {
+                    ops.signalEntry();
+                    release.await();
                     return "done";
                 })
                 .withKey("anna")
                 .withTimeout(null));
-        OperationHandle<Boolean> second = ops.executor.submit(ops.logs("second").withKey(key));
+        OperationHandle<Boolean> second = ops.executor.submit(ops.logging("second").withKey(key));
         ops.time.advance(time);
-        leave.countDown();
+        release.countDown();
         OperationsUnderTest.report(second);
     }
 
     @Test
-    void longWaitsForASlotAreReportedOnce() throws Exception {
+    void longWaitsForSlotAreReportedOnce() throws Exception {
         waitBehindAnna("bob", SECOND);
         waitBehindAnna("carl", SECOND);
 
-        assertThat(warningsOfSlots()).singleElement().asString().contains("runs 1 at a time");
+        assertThat(slotWarnings()).singleElement().asString().contains("runs 1 at a time");
     }
 
     @Test
-    void shortWaitsForASlotAndLongOnesForAKeyAreNotReported() throws Exception {
+    void shortSlotWaitsAndLongKeyWaitsAreNotReported() throws Exception {
         waitBehindAnna("bob", SECOND.dividedBy(2));
         waitBehindAnna("carl", SECOND.dividedBy(2));
         waitBehindAnna("anna", SECOND.multipliedBy(10));
 
-        assertThat(warningsOfSlots()).isEmpty();
+        assertThat(slotWarnings()).isEmpty();
     }
 
-    private static boolean isInside(ILoggingEvent warning, String method) {
+    private static boolean stackContains(ILoggingEvent warning, String method) {
         for (StackTraceElementProxy line : warning.getThrowableProxy().getStackTraceElementProxyArray()) {
             if (line.getStackTraceElement().getMethodName().equals(method)) {
                 return true;
@@ -111,37 +111,37 @@ class WarningTests {
     }
 
     @Test
-    void whereABodyIsThatDoesNotLeave() throws Exception {
-        ops.submitAndEnter(Operation.of("stuck", context -> ops.stay()));
+    void abandonedBodyIsReportedWithStackTrace() throws Exception {
+        ops.submitAndAwaitEntry(Operation.of("stuck", context -> ops.blockUntilReleased()));
         ops.time.advance(SECOND.multipliedBy(2));
         assertThat(onlyWarning().getFormattedMessage())
                 .contains("stuck#1", "is still running", "PT1S", "HOLD", "coordination-operations-");
-        assertThat(isInside(onlyWarning(), "stay")).isTrue();
+        assertThat(stackContains(onlyWarning(), "stay")).isTrue();
     }
 
     @Test
-    void whereARollbackIsThatDoesNotLeave() throws Exception {
-        ops.submitAndEnter(Operation.of("fails", context -> {
+    void abandonedRollbackIsReportedWithStackTrace() throws Exception {
+        ops.submitAndAwaitEntry(Operation.of("fails", context -> {
                     throw new IllegalStateException("broken");
                 })
-                .withRollback(undo -> ops.stay()));
+                .withRollback(undo -> ops.blockUntilReleased()));
         ops.time.advance(SECOND.multipliedBy(2));
         assertThat(onlyWarning().getFormattedMessage())
                 .startsWith("The rollback of fails")
                 .contains("is still running");
-        assertThat(isInside(onlyWarning(), "stay")).isTrue();
+        assertThat(stackContains(onlyWarning(), "stay")).isTrue();
     }
 
     @Test
-    void thatABodyWaitsForAnOperationInAWayThatLendsNoTurn() throws Exception {
+    void waitThatCannotLendTurnIsReported() throws Exception {
         CompletableFuture<Thread> body = new CompletableFuture<>();
         OperationHandle<Void> outer = ops.executor.submit(Operation.of("outer", context -> {
-                    CompletableFuture<Boolean> one =
-                            ops.executor.submit(ops.logs("one")).result();
-                    CompletableFuture<Boolean> other =
-                            ops.executor.submit(ops.logs("other")).result();
+                    CompletableFuture<Boolean> first =
+                            ops.executor.submit(ops.logging("one")).result();
+                    CompletableFuture<Boolean> second =
+                            ops.executor.submit(ops.logging("other")).result();
                     body.complete(Thread.currentThread());
-                    return CompletableFuture.allOf(one, other).get();
+                    return CompletableFuture.allOf(first, second).get();
                 })
                 .withTimeout(SECOND.multipliedBy(10)));
         while (body.get(30, TimeUnit.SECONDS).getState() != Thread.State.WAITING) {
@@ -150,29 +150,29 @@ class WarningTests {
         ops.time.advance(SECOND.multipliedBy(5));
         assertThat(onlyWarning().getFormattedMessage())
                 .startsWith("The operation outer#1 (outer) seems to wait for one#2 (one)");
-        assertThat(isInside(onlyWarning(), "get")).isTrue();
+        assertThat(stackContains(onlyWarning(), "get")).isTrue();
         assertThat(outer.result()).isNotDone();
         // The timeout frees the turn, and both operations run
         ops.time.advance(SECOND.multipliedBy(5));
-        assertThat(ops.executor.execute(ops.logs("last"))).isTrue();
+        assertThat(ops.executor.execute(ops.logging("last"))).isTrue();
         assertThat(ops.log).containsExactly("one", "other", "last");
     }
 
     @Test
-    void nothingOfOneThatIsToRunAfterwards() throws Exception {
-        OperationHandle<String> outer = ops.submitAndEnter(Operation.of("outer", context -> {
-                    ops.executor.submit(ops.logs("afterwards"));
-                    return ops.stay();
+    void submissionWithoutWaitIsNotReported() throws Exception {
+        OperationHandle<String> outer = ops.submitAndAwaitEntry(Operation.of("outer", context -> {
+                    ops.executor.submit(ops.logging("afterwards"));
+                    return ops.blockUntilReleased();
                 })
                 .withTimeout(SECOND.multipliedBy(10)));
         ops.time.advance(SECOND.multipliedBy(9));
-        ops.letGo();
+        ops.release();
         assertThat(outer.await()).isEqualTo("late");
         assertThat(otherWarnings()).isEmpty();
     }
 
     @Test
-    void thatAStageDoesNotComplete() throws Exception {
+    void incompleteStageIsReported() throws Exception {
         ops.executor.start(Operation.ofAsync("async", context -> new CompletableFuture<>()));
         ops.time.advance(SECOND.multipliedBy(2));
         assertThat(onlyWarning().getFormattedMessage()).contains("async#1", "stage");

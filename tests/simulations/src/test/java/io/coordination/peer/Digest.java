@@ -29,7 +29,7 @@ final class Digest {
      * lease anyway if that is less than {@code retry}, and its recipients, which are all voters anyway as long as none
      * has granted. The last clock reading is omitted because the clocks never jump.
      */
-    private static final Set<String> IDLE = Set.of(
+    private static final Set<String> IGNORED_FIELDS = Set.of(
             "Vote.holder",
             "Vote.freeAt",
             "Vote.othersWait",
@@ -38,13 +38,13 @@ final class Digest {
             "Claim.backOff",
             "Requests.refusals",
             "Requester.confirmations",
-            "PeerNode.lastLook");
+            "PeerNode.lastReading");
 
     /**
      * Fields that are omitted while no attempt awaits a response or the lease is held: when the attempt would be
      * abandoned, and which request blocks it.
      */
-    private static final Set<String> OF_AN_ATTEMPT = Set.of("Replies.calledAt", "Vote.queued", "Vote.behindEarlier");
+    private static final Set<String> ATTEMPT_FIELDS = Set.of("Replies.calledAt", "Vote.queued", "Vote.behindEarlier");
 
     private static final int NULL = 1;
     private static final int SEEN = 2;
@@ -53,7 +53,7 @@ final class Digest {
     /** The objects already visited. State machines refer to each other, and each is included only once. */
     private final Set<Object> seen;
 
-    private final Set<String> idle = new HashSet<>();
+    private final Set<String> ignored = new HashSet<>();
 
     private long high = 0x9E3779B97F4A7C15L;
     private long low = 0xC2B2AE3D27D4EB4FL;
@@ -82,7 +82,7 @@ final class Digest {
                 add(flag);
             }
         } else if (value instanceof Map<?, ?> map) {
-            addInNoOrder(map);
+            addUnordered(map);
         } else if (value instanceof Collection<?> collection) {
             mix(collection.size());
             collection.forEach(this::add);
@@ -103,9 +103,9 @@ final class Digest {
     private record Part(Field field, String name) {
 
         @Nullable
-        Object of(Object whole) {
+        Object of(Object target) {
             try {
-                return field.get(whole);
+                return field.get(target);
             } catch (IllegalAccessException e) {
                 throw new IllegalStateException(e);
             }
@@ -118,13 +118,13 @@ final class Digest {
         return new Value(high, low);
     }
 
-    private void addInNoOrder(Map<?, ?> map) {
+    private void addUnordered(Map<?, ?> map) {
         long highs = 0;
         long lows = 0;
         for (Map.Entry<?, ?> entry : map.entrySet()) {
-            Digest one = new Digest(seen).add(entry.getKey()).add(entry.getValue());
-            highs += one.high;
-            lows += one.low;
+            Digest current = new Digest(seen).add(entry.getKey()).add(entry.getValue());
+            highs += current.high;
+            lows += current.low;
         }
         mix(map.size());
         high ^= highs;
@@ -139,34 +139,34 @@ final class Digest {
     }
 
     private void addFields(Object value) {
-        if (value instanceof Recovery recovery && recovery.isIn()) {
+        if (value instanceof Recovery recovery && recovery.isRecovered()) {
             // The responses that a recovering voter has received matter only until it has rejoined
             add(recovery.coldVector());
             return;
         }
         List<Part> parts = PARTS.computeIfAbsent(value.getClass(), Digest::parts);
         if (value instanceof Claim claim) {
-            leaveOut(claim, parts);
+            ignoreStaleFields(claim, parts);
         }
         for (Part part : parts) {
-            if (idle.isEmpty() || !idle.contains(part.name)) {
+            if (ignored.isEmpty() || !ignored.contains(part.name)) {
                 add(part.of(value));
             }
         }
     }
 
     /** Ignores the fields that a claim in its current state does not read before overwriting them. */
-    private void leaveOut(Claim claim, List<Part> parts) {
+    private void ignoreStaleFields(Claim claim, List<Part> parts) {
         for (Part part : parts) {
             String name = part.name;
             Object value = part.of(claim);
             if (value instanceof Replies replies && !replies.isAwaited()) {
-                idle.addAll(OF_AN_ATTEMPT);
+                ignored.addAll(ATTEMPT_FIELDS);
             } else if (name.equals("Claim.collected") && Boolean.TRUE.equals(value)) {
-                idle.add("Claim.collectBy");
+                ignored.add("Claim.collectBy");
             } else if (name.equals("Claim.nextAsk")
                     && Long.valueOf(Timers.NEVER).equals(value)) {
-                idle.add("Claim.renewStamp");
+                ignored.add("Claim.renewStamp");
             }
         }
     }
@@ -176,22 +176,22 @@ final class Digest {
     }
 
     private static List<Part> parts(Class<?> type) {
-        List<Part> all = new ArrayList<>();
-        for (Class<?> one = type; one != null && one != Object.class; one = one.getSuperclass()) {
-            for (Field field : one.getDeclaredFields()) {
-                if (!Modifier.isStatic(field.getModifiers()) && !isLeftOut(field)) {
+        List<Part> result = new ArrayList<>();
+        for (Class<?> current = type; current != null && current != Object.class; current = current.getSuperclass()) {
+            for (Field field : current.getDeclaredFields()) {
+                if (!Modifier.isStatic(field.getModifiers()) && !isIgnored(field)) {
                     field.setAccessible(true);
-                    all.add(new Part(field, name(field)));
+                    result.add(new Part(field, name(field)));
                 }
             }
         }
-        return all;
+        return result;
     }
 
-    private static boolean isLeftOut(Field field) {
+    private static boolean isIgnored(Field field) {
         Class<?> type = field.getType();
         boolean isSetting = type == PeerGroup.class || type == PeerTimes.class;
         // Timers are derived from the records and claims, and contain change counters
-        return isSetting || type == Timers.class || type == Outbox.class || IDLE.contains(name(field));
+        return isSetting || type == Timers.class || type == Outbox.class || IGNORED_FIELDS.contains(name(field));
     }
 }

@@ -19,7 +19,7 @@ final class Ensemble {
     static final int REQUESTER = 0;
 
     /** The state of the voter {@code a} while it reads from the others, or {@link #NONE}. */
-    static final int REBORN = 2;
+    static final int RESTARTED = 2;
 
     /** The state set of the first voter, followed by those of the other voters. */
     static final int VOTERS = 3;
@@ -43,14 +43,14 @@ final class Ensemble {
     private final LocalStates first;
     private final VoterSets[] voters = new VoterSets[COUNT];
     private final int[] naming = new int[COUNT];
-    private final LongMap messagesOf = new LongMap();
+    private final LongMap messagePositions = new LongMap();
     private final List<int[]> messages = new ArrayList<>();
     private final boolean reads;
 
     Ensemble(ExploreBounds bounds) {
         this.bounds = bounds;
         this.envelopes = new Envelopes(bounds.group().fingerprint());
-        this.reads = bounds.way() != Recovery.Way.WAIT && bounds.crashes() > 0;
+        this.reads = bounds.way() != Recovery.Mode.WAIT && bounds.crashes() > 0;
         for (int i = 0; i < REQUESTERS; i++) {
             requesters[i] = new LocalStates(ExploreBounds.REQUESTERS.get(i), bounds, envelopes);
         }
@@ -68,45 +68,45 @@ final class Ensemble {
 
     int[] first() {
         int[] row = new int[WIDTH];
-        row[REBORN] = NONE;
+        row[RESTARTED] = NONE;
         for (int i = 0; i < COUNT; i++) {
             row[VOTERS + i] = voters[i].first();
         }
         return row;
     }
 
-    LocalStates node(int who) {
-        return who == REBORN ? first : requesters[who];
+    LocalStates node(int nodeIndex) {
+        return nodeIndex == RESTARTED ? first : requesters[nodeIndex];
     }
 
     Envelopes envelopes() {
         return envelopes;
     }
 
-    VoterSets voter(int which) {
-        return voters[which];
+    VoterSets voter(int index) {
+        return voters[index];
     }
 
     // ---- Messages that can arrive
 
     /** Returns the messages that a voter may have sent to one of the individually tracked nodes. */
-    int[] messages(int[] row, int from, int who) {
+    int[] messages(int[] row, int from, int nodeIndex) {
         int set = row[VOTERS + from];
-        long key = (long) set << 8 | from << 4 | who;
-        int place = messagesOf.get(key);
-        if (place == LongMap.NONE) {
-            place = messages.size();
-            messagesOf.put(key, place);
+        long key = (long) set << 8 | from << 4 | nodeIndex;
+        int position = messagePositions.get(key);
+        if (position == LongMap.NONE) {
+            position = messages.size();
+            messagePositions.put(key, position);
             messages.add(Arrays.stream(voters[from].messages(set))
-                    .map(one -> envelopes.renamed(one, naming[from]))
-                    .filter(one -> isTo(one, who))
+                    .map(message -> envelopes.renamed(message, naming[from]))
+                    .filter(message -> isAddressedTo(message, nodeIndex))
                     .toArray());
         }
-        return messages.get(place);
+        return messages.get(position);
     }
 
-    private boolean isTo(int message, int who) {
-        return who == REBORN ? envelopes.isToVoter(message, 0) : envelopes.isToRequester(message, who);
+    private boolean isAddressedTo(int message, int nodeIndex) {
+        return nodeIndex == RESTARTED ? envelopes.isToVoter(message, 0) : envelopes.isToRequester(message, nodeIndex);
     }
 
     // ---- Row transitions
@@ -123,13 +123,13 @@ final class Ensemble {
 
     void sent(int[] row, int[] sent) {
         for (int to = 0; to < COUNT && sent.length > 0; to++) {
-            int which = to;
-            int[] more = Arrays.stream(sent)
-                    .filter(one -> envelopes.isToVoter(one, which))
-                    .map(one -> envelopes.renamed(one, naming[which]))
+            int index = to;
+            int[] additional = Arrays.stream(sent)
+                    .filter(message -> envelopes.isToVoter(message, index))
+                    .map(message -> envelopes.renamed(message, naming[index]))
                     .toArray();
-            if (more.length > 0) {
-                row[VOTERS + to] = voters[to].add(row[VOTERS + to], more);
+            if (additional.length > 0) {
+                row[VOTERS + to] = voters[to].add(row[VOTERS + to], additional);
             }
         }
     }
@@ -144,22 +144,22 @@ final class Ensemble {
 
     /** Restarts the first voter, which loses its memory, if that is modeled as a separate event. */
     int @Nullable [] afterRestart(int[] row, int tick) {
-        LocalStates.Step step = reads && row[REBORN] == NONE && !voters[0].hasRestarted(row[VOTERS])
+        LocalStates.Step step = reads && row[RESTARTED] == NONE && !voters[0].hasRestarted(row[VOTERS])
                 ? first.step(LocalStates.FIRST, LocalStates.RESTART, tick)
                 : null;
         if (step == null) {
             return null;
         }
         int[] next = row.clone();
-        next[REBORN] = step.next();
+        next[RESTARTED] = step.next();
         next[VOTERS] = voters[0].restart(next[VOTERS]);
         return next;
     }
 
     /** Lets the reading voter vote again. The messages that it may have sent earlier remain sent. */
-    void comeIn(int[] row) {
-        row[VOTERS] = voters[0].comeIn(row[VOTERS], row[REBORN]);
-        row[REBORN] = NONE;
+    void rejoin(int[] row) {
+        row[VOTERS] = voters[0].replaceWithSuccessor(row[VOTERS], row[RESTARTED]);
+        row[RESTARTED] = NONE;
     }
 
     // ---- Row comparison
@@ -191,8 +191,8 @@ final class Ensemble {
         for (int i = 0; i < REQUESTERS; i++) {
             other[REQUESTER + i] = requesters[i].renamed(row[REQUESTER + i], renaming);
         }
-        if (row[REBORN] != NONE) {
-            other[REBORN] = first.renamed(row[REBORN], renaming);
+        if (row[RESTARTED] != NONE) {
+            other[RESTARTED] = first.renamed(row[RESTARTED], renaming);
         }
         for (int i = 0; i < COUNT; i++) {
             other[VOTERS + Envelopes.renamedVoter(i, renaming)] = row[VOTERS + i];

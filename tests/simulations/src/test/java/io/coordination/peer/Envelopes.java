@@ -35,7 +35,7 @@ final class Envelopes {
     private final long fingerprint;
     private final Map<Envelope, Integer> numbers = new HashMap<>();
     private final List<Envelope> all = new ArrayList<>();
-    private final List<Integer> to = new ArrayList<>();
+    private final List<Integer> recipients = new ArrayList<>();
     private final LongMap renamed = new LongMap();
 
     /** All nodes are in the same group. */
@@ -51,7 +51,7 @@ final class Envelopes {
         Integer known = numbers.putIfAbsent(envelope, all.size());
         if (known == null) {
             all.add(envelope);
-            to.add(NODES.indexOf(envelope.to()));
+            recipients.add(NODES.indexOf(envelope.to()));
             return all.size() - 1;
         }
         return known;
@@ -61,39 +61,39 @@ final class Envelopes {
         return all.get(number);
     }
 
-    boolean isToRequester(int number, int which) {
-        return to.get(number) == which;
+    boolean isToRequester(int number, int index) {
+        return recipients.get(number) == index;
     }
 
-    boolean isToVoter(int number, int which) {
-        return to.get(number) == FIRST_VOTER + which;
+    boolean isToVoter(int number, int index) {
+        return recipients.get(number) == FIRST_VOTER + index;
     }
 
     /** Clears the fields that affect only the responses to callers; see {@link Digest}. */
-    static PeerMessage withoutAsides(PeerMessage message) {
-        if (message instanceof Grant one) {
-            return new Grant(one.resource(), one.echo(), one.standing(), one.base(), false);
+    static PeerMessage withoutIrrelevantFields(PeerMessage message) {
+        if (message instanceof Grant original) {
+            return new Grant(original.resource(), original.echo(), original.standing(), original.base(), false);
         }
-        if (message instanceof Queued one) {
+        if (message instanceof Queued original) {
             // Use one name for all holders, so that a blocked attempt is still refused immediately
             ProcessId holder = new ProcessId("holder", 1);
-            return new Queued(one.resource(), one.echo(), one.standing(), Duration.ZERO, holder, one.behindEarlier());
+            return new Queued(original.resource(), original.echo(), original.standing(), Duration.ZERO, holder, original.behindEarlier());
         }
         return message;
     }
 
     // ---- Renaming
 
-    static int renamedVoter(int which, int renaming) {
-        return RENAMINGS[renaming][which];
+    static int renamedVoter(int index, int renaming) {
+        return RENAMINGS[renaming][index];
     }
 
     /** Returns the renaming that swaps two voters. */
-    static int exchange(int one, int other) {
+    static int exchange(int original, int other) {
         for (int i = 0; i < ALL; i++) {
-            int third = 3 - one - other;
-            if (RENAMINGS[i][one] == other && (one == other || RENAMINGS[i][third] == third)) {
-                return one == other ? SAME : i;
+            int third = 3 - original - other;
+            if (RENAMINGS[i][original] == other && (original == other || RENAMINGS[i][third] == third)) {
+                return original == other ? SAME : i;
             }
         }
         throw new IllegalArgumentException();
@@ -103,8 +103,8 @@ final class Envelopes {
     static int composed(int first, int second) {
         for (int i = 0; i < ALL; i++) {
             boolean same = true;
-            for (int which = 0; which < 3; which++) {
-                same &= RENAMINGS[i][which] == RENAMINGS[second][RENAMINGS[first][which]];
+            for (int index = 0; index < 3; index++) {
+                same &= RENAMINGS[i][index] == RENAMINGS[second][RENAMINGS[first][index]];
             }
             if (same) {
                 return i;
@@ -129,48 +129,48 @@ final class Envelopes {
         long key = (long) number << 3 | renaming;
         int known = renamed.get(key);
         if (known == LongMap.NONE) {
-            Envelope one = all.get(number);
+            Envelope original = all.get(number);
             known = number(new Envelope(
                     new ProcessId(
-                            name(one.from().nodeId(), renaming), one.from().incarnation()),
-                    name(one.to(), renaming),
-                    one.incarnation(),
-                    one.fingerprint(),
-                    renamed(one.message(), renaming)));
+                            name(original.from().nodeId(), renaming), original.from().incarnation()),
+                    name(original.to(), renaming),
+                    original.incarnation(),
+                    original.fingerprint(),
+                    renamed(original.message(), renaming)));
             renamed.put(key, known);
         }
         return known;
     }
 
     private static PeerMessage renamed(PeerMessage message, int renaming) {
-        if (message instanceof Grant one) {
+        if (message instanceof Grant original) {
             return new Grant(
-                    one.resource(), one.echo(), renamed(one.standing(), renaming), one.base(), one.othersWait());
+                    original.resource(), original.echo(), renamed(original.standing(), renaming), original.base(), original.othersWait());
         }
-        if (message instanceof Queued one) {
+        if (message instanceof Queued original) {
             return new Queued(
-                    one.resource(),
-                    one.echo(),
-                    renamed(one.standing(), renaming),
-                    one.remaining(),
-                    one.holder(),
-                    one.behindEarlier());
+                    original.resource(),
+                    original.echo(),
+                    renamed(original.standing(), renaming),
+                    original.remaining(),
+                    original.holder(),
+                    original.behindEarlier());
         }
-        if (message instanceof Stale one) {
-            return new Stale(one.resource(), one.echo(), renamed(one.standing(), renaming));
+        if (message instanceof Stale original) {
+            return new Stale(original.resource(), original.echo(), renamed(original.standing(), renaming));
         }
-        if (message instanceof Wanted one) {
-            return new Wanted(one.resource(), one.echo(), renamed(one.standing(), renaming), one.head());
+        if (message instanceof Wanted original) {
+            return new Wanted(original.resource(), original.echo(), renamed(original.standing(), renaming), original.head());
         }
-        if (message instanceof State one) {
+        if (message instanceof State original) {
             return new State(
-                    one.attempt(),
-                    renamed(one.standing(), renaming),
-                    one.recovering(),
-                    one.coldVector(),
-                    one.part(),
-                    one.parts(),
-                    one.leases());
+                    original.attempt(),
+                    renamed(original.standing(), renaming),
+                    original.recovering(),
+                    original.coldVector(),
+                    original.part(),
+                    original.parts(),
+                    original.leases());
         }
         return message;
     }
@@ -182,7 +182,7 @@ final class Envelopes {
     }
 
     private static String name(String node, int renaming) {
-        int place = NODES.indexOf(node);
-        return place < FIRST_VOTER ? node : NODES.get(FIRST_VOTER + RENAMINGS[renaming][place - FIRST_VOTER]);
+        int position = NODES.indexOf(node);
+        return position < FIRST_VOTER ? node : NODES.get(FIRST_VOTER + RENAMINGS[renaming][position - FIRST_VOTER]);
     }
 }

@@ -16,7 +16,7 @@ import java.util.List;
  *     restart; if they wait, any of them may
  * @param way how a restarted voter recovers its vote
  */
-record ExploreBounds(int asks, int says, int ticks, int leaseTicks, int crashes, Recovery.Way way) {
+record ExploreBounds(int requests, int sends, int ticks, int leaseTicks, int crashes, Recovery.Mode way) {
 
     static final List<String> VOTERS = List.of("a", "b", "c");
     static final List<String> REQUESTERS = List.of("p", "q");
@@ -24,36 +24,36 @@ record ExploreBounds(int asks, int says, int ticks, int leaseTicks, int crashes,
     /** The clocks start high enough that times before the start are not negative. */
     private static final long FIRST_TICK = 1_000;
 
-    ExploreBounds with(Recovery.Way other) {
-        return new ExploreBounds(asks, says, ticks, leaseTicks, crashes, other);
+    ExploreBounds with(Recovery.Mode other) {
+        return new ExploreBounds(requests, sends, ticks, leaseTicks, crashes, other);
     }
 
-    ExploreBounds withSays(int count) {
-        return new ExploreBounds(asks, count, ticks, leaseTicks, crashes, way);
+    ExploreBounds withSends(int count) {
+        return new ExploreBounds(requests, count, ticks, leaseTicks, crashes, way);
     }
 
-    ExploreBounds withAsks(int count) {
-        return new ExploreBounds(count, says, ticks, leaseTicks, crashes, way);
+    ExploreBounds withRequests(int count) {
+        return new ExploreBounds(count, sends, ticks, leaseTicks, crashes, way);
     }
 
     ExploreBounds withTicks(int count) {
-        return new ExploreBounds(asks, says, count, leaseTicks, crashes, way);
+        return new ExploreBounds(requests, sends, count, leaseTicks, crashes, way);
     }
 
     ExploreBounds withCrashes(int count) {
-        return new ExploreBounds(asks, says, ticks, leaseTicks, count, way);
+        return new ExploreBounds(requests, sends, ticks, leaseTicks, count, way);
     }
 
-    String inWords() {
+    String describe() {
         return String.format(
                 "each of two requesters requests %d times and sends %d times, %d ticks, leases of %d," + " %s",
-                asks,
-                says,
+                requests,
+                sends,
                 ticks,
                 leaseTicks,
                 crashes == 0
                         ? "no restarts"
-                        : way == Recovery.Way.WAIT
+                        : way == Recovery.Mode.WAIT
                                 ? "each voter may restart once, and waits"
                                 : "one voter may restart once, and reads or waits");
     }

@@ -16,66 +16,66 @@ final class ExploreMain {
 
     /** @return whether all explorations of the unmodified code completed without a violation */
     static boolean run(ExecutorService threads) throws InterruptedException {
-        long begun = System.nanoTime();
-        List<Future<Boolean>> asShipped = new ArrayList<>();
+        long startedAt = System.nanoTime();
+        List<Future<Boolean>> unmodified = new ArrayList<>();
         for (ExploreBounds bounds : ExploreSettings.large()) {
-            asShipped.add(threads.submit(() -> {
-                Explored seen = report("unmodified", bounds);
-                return seen.complete() && seen.violation() == null;
+            unmodified.add(threads.submit(() -> {
+                ExplorationResult result = report("unmodified", bounds);
+                return result.complete() && result.violation() == null;
             }));
         }
-        boolean fine = areFine(asShipped);
-        System.out.printf("total: %,.0f s%n", (System.nanoTime() - begun) / 1e9);
+        boolean passed = allPassed(unmodified);
+        System.out.printf("total: %,.0f s%n", (System.nanoTime() - startedAt) / 1e9);
         // Run sequentially, because a mutant applies to all threads
         Stream.concat(ExploreSettings.weakened().stream(), ExploreSettings.rarer().stream())
-                .forEach(one -> one.mutation().mutant().run(() -> report(one.toString(), one.bounds())));
-        return fine;
+                .forEach(item -> item.mutation().mutant().run(() -> report(item.toString(), item.bounds())));
+        return passed;
     }
 
-    private static boolean areFine(List<Future<Boolean>> all) throws InterruptedException {
-        boolean fine = true;
-        for (Future<Boolean> one : all) {
+    private static boolean allPassed(List<Future<Boolean>> results) throws InterruptedException {
+        boolean passed = true;
+        for (Future<Boolean> item : results) {
             try {
-                fine &= one.get();
+                passed &= item.get();
             } catch (ExecutionException failure) {
                 throw new IllegalStateException(failure.getCause());
             }
         }
-        return fine;
+        return passed;
     }
 
-    private static Explored report(String name, ExploreBounds bounds) {
-        long begun = System.nanoTime();
-        long worked = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
-        Explored seen = new Explorer(bounds, Reduction.ALL).run();
-        double seconds = (System.nanoTime() - begun) / 1e9;
-        double busy = (ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - worked) / 1e9;
+    private static ExplorationResult report(String name, ExploreBounds bounds) {
+        long startedAt = System.nanoTime();
+        long cpuAtStart = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
+        ExplorationResult result = new Explorer(bounds, Reduction.ALL).run();
+        double seconds = (System.nanoTime() - startedAt) / 1e9;
+        double cpuSeconds = (ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - cpuAtStart) / 1e9;
         StringBuilder text = new StringBuilder();
         text.append(String.format(
                 "%s: %s%n    %s after %,d rows, %,.1f s (CPU time %,.1f s), %,d moves%n",
                 name,
-                bounds.inWords(),
-                seen.violation() == null ? "complete without a violation" : seen.violation(),
-                seen.rows(),
+                bounds.describe(),
+                result.violation() == null ? "complete without a violation" : result.violation(),
+                result.rows(),
                 seconds,
-                busy,
-                seen.deeds()));
-        if (seen.violation() == null) {
+                cpuSeconds,
+                result.moves()));
+        if (result.violation() == null) {
             text.append(String.format(
                     "    %,d retained rows represent %.2g states; %,d node states; the lease is held" + " in %,d rows; acquired %,d times, %,d of them after the other requester; lost %,d" + " times, expired in %,d rows; %,d states of rejoined voters%n",
-                    seen.kept(),
-                    seen.states(),
-                    seen.nodeStates(),
-                    seen.holding(),
-                    seen.grants(),
-                    seen.handOvers(),
-                    seen.losses(),
-                    seen.ended(),
-                    seen.cameIn()));
+                    result.kept(),
+                    result.states(),
+                    result.nodeStates(),
+                    result.holding(),
+                    result.grants(),
+                    result.handOvers(),
+                    result.losses(),
+                    result.ended(),
+                    result.rejoined()));
         } else {
-            seen.path().forEach(step -> text.append("        ").append(step).append('\n'));
+            result.path().forEach(step -> text.append("        ").append(step).append('\n'));
         }
         System.out.print(text);
-        return seen;
+        return result;
     }
 }

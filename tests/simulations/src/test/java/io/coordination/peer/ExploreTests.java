@@ -13,42 +13,42 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Explores every state within narrow bounds. {@code scripts/simulate --explore} uses wider bounds. */
 class ExploreTests {
 
-    private static final ExploreBounds NO_TIME = new ExploreBounds(1, 1, 0, 2, 0, Recovery.Way.WAIT);
+    private static final ExploreBounds NO_TIME = new ExploreBounds(1, 1, 0, 2, 0, Recovery.Mode.WAIT);
 
     /** A lease expires and a restarted voter rejoins with the first tick. */
-    private static final ExploreBounds SHORT = new ExploreBounds(1, 1, 1, 1, 1, Recovery.Way.WAIT);
+    private static final ExploreBounds SHORT = new ExploreBounds(1, 1, 1, 1, 1, Recovery.Mode.WAIT);
 
     @Test
     @Tag("system")
-    void noStateBreaksARuleWhereVotersWait() {
-        Explored seen = explored(ExploreSettings.WAITING, Reduction.ALL);
-        assertThat(seen.holding()).isGreaterThan(500);
-        assertThat(seen.handOvers()).isGreaterThan(200);
+    void noViolationWhenRestartedVotersWait() {
+        ExplorationResult result = explore(ExploreSettings.WAITING, Reduction.ALL);
+        assertThat(result.holding()).isGreaterThan(500);
+        assertThat(result.handOvers()).isGreaterThan(200);
     }
 
     @Test
     @Tag("system")
-    void noStateBreaksARuleWhereARestartedVoterReads() {
-        Explored seen = explored(ExploreSettings.READING, Reduction.ALL);
-        assertThat(seen.holding()).isGreaterThan(500);
-        assertThat(seen.cameIn()).isGreaterThan(100);
+    void noViolationWhenRestartedVoterReads() {
+        ExplorationResult result = explore(ExploreSettings.READING, Reduction.ALL);
+        assertThat(result.holding()).isGreaterThan(500);
+        assertThat(result.rejoined()).isGreaterThan(100);
     }
 
     @Test
     @Tag("system")
-    void noStateBreaksARuleWhenLeasesHaveEndedAndVotersAreInAgain() {
-        Explored seen = explored(ExploreSettings.WAITING.withSays(1).withTicks(2), Reduction.ALL);
-        assertThat(seen.ended()).isGreaterThan(20);
-        assertThat(seen.handOvers()).isGreaterThan(50);
-        assertThat(seen.cameIn()).isGreaterThan(10);
+    void noViolationAfterLeasesExpireAndVotersRejoin() {
+        ExplorationResult result = explore(ExploreSettings.WAITING.withSends(1).withTicks(2), Reduction.ALL);
+        assertThat(result.ended()).isGreaterThan(20);
+        assertThat(result.handOvers()).isGreaterThan(50);
+        assertThat(result.rejoined()).isGreaterThan(10);
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("weakened")
-    void aWeakenedRuleIsFound(Weakened weakened) {
-        Explored seen = weakened.mutation().mutant().run(() -> new Explorer(weakened.bounds(), Reduction.ALL).run());
-        assertThat(seen.violation()).isNotNull().matches(weakened.mutation().expected());
-        assertThat(seen.path()).anyMatch(step -> step.contains("Grant"));
+    void weakenedRuleIsDetected(Weakened weakened) {
+        ExplorationResult result = weakened.mutation().mutant().run(() -> new Explorer(weakened.bounds(), Reduction.ALL).run());
+        assertThat(result.violation()).isNotNull().matches(weakened.mutation().expected());
+        assertThat(result.path()).anyMatch(step -> step.contains("Grant"));
     }
 
     static List<Weakened> weakened() {
@@ -60,37 +60,37 @@ class ExploreTests {
      */
     @Test
     @Tag("system")
-    void setsOfStatesHaveWhatGoingThroughAllOfThemHas() {
+    void stateSetsMatchExhaustiveEnumeration() {
         PlainExplorer plain = new PlainExplorer(NO_TIME);
         plain.run();
-        Explored seen = explored(NO_TIME, Reduction.NONE);
-        assertThat(seen.pairs()).isEqualTo(plain.pairs());
-        assertThat(seen.seen()).isEqualTo(plain.seen());
+        ExplorationResult result = explore(NO_TIME, Reduction.NONE);
+        assertThat(result.pairs()).isEqualTo(plain.pairs());
+        assertThat(result.seen()).isEqualTo(plain.seen());
     }
 
     @Test
     @Tag("system")
-    void nothingIsMissedByWhatIsLeftOut() {
-        for (ExploreBounds bounds : List.of(SHORT, SHORT.withTicks(0).with(Recovery.Way.READ_OR_WAIT))) {
-            Explored all = explored(bounds, Reduction.NONE);
+    void reductionsMissNoObservableState() {
+        for (ExploreBounds bounds : List.of(SHORT, SHORT.withTicks(0).with(Recovery.Mode.READ_OR_WAIT))) {
+            ExplorationResult full = explore(bounds, Reduction.NONE);
             for (Reduction reduction : List.of(Reduction.SILENT, Reduction.ALL)) {
-                Explored less = explored(bounds, reduction);
-                assertThat(less.rows()).isLessThan(all.rows() / 10);
-                assertThat(less.seen()).isEqualTo(all.seen());
+                ExplorationResult reduced = explore(bounds, reduction);
+                assertThat(reduced.rows()).isLessThan(full.rows() / 10);
+                assertThat(reduced.seen()).isEqualTo(full.seen());
             }
         }
     }
 
-    private static Explored explored(ExploreBounds bounds, Reduction reduction) {
+    private static ExplorationResult explore(ExploreBounds bounds, Reduction reduction) {
         Explorer explorer = new Explorer(bounds, reduction);
-        Explored seen = explorer.run();
-        assertThat(seen.violation()).as(() -> String.join("\n", seen.path())).isNull();
-        assertThat(seen.complete()).isTrue();
-        assertThatStatesThatLookTheSameAreTheSame(explorer);
-        return seen;
+        ExplorationResult result = explorer.run();
+        assertThat(result.violation()).as(() -> String.join("\n", result.path())).isNull();
+        assertThat(result.complete()).isTrue();
+        assertEqualDigestsBehaveEqually(explorer);
+        return result;
     }
 
-    private static void assertThatStatesThatLookTheSameAreTheSame(Explorer explorer) {
-        assertThat(explorer.compareWays()).as("steps compared").isGreaterThan(500);
+    private static void assertEqualDigestsBehaveEqually(Explorer explorer) {
+        assertThat(explorer.verifyDigests()).as("steps compared").isGreaterThan(500);
     }
 }

@@ -1,6 +1,6 @@
 package io.coordination.peer;
 
-import io.coordination.peer.Deeds.Deed;
+import io.coordination.peer.Moves.Move;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -31,7 +31,7 @@ final class Explorer {
     // Additional columns that are stored with each row
     private static final int NEXT = Ensemble.WIDTH;
     private static final int PARENT = NEXT + 1;
-    private static final int WHO = NEXT + 2;
+    private static final int NODE = NEXT + 2;
     private static final int EVENTS = NEXT + 3;
     private static final int RENAMING = NEXT + 4;
     private static final int WIDTH = NEXT + 5;
@@ -41,12 +41,12 @@ final class Explorer {
 
     private static final int TIME = -1;
 
-    private static final int[][] NOTHING = {};
+    private static final int[][] NO_EVENTS = {};
 
-    private final Ensemble all;
+    private final Ensemble ensemble;
     private final ExploreBounds bounds;
     private final Reduction reduction;
-    private final Deeds deeds;
+    private final Moves moves;
     private final Rows rows = new Rows(WIDTH);
     private final List<int[][]> events = new ArrayList<>();
     private final Set<List<Long>> seen = new HashSet<>();
@@ -59,7 +59,7 @@ final class Explorer {
     private long pairs;
     private long kept;
     private double states;
-    private long deedCount;
+    private long moveCount;
     private long grants;
     private long handOvers;
     private long losses;
@@ -69,16 +69,16 @@ final class Explorer {
 
     Explorer(ExploreBounds bounds, Reduction reduction) {
         this.bounds = bounds;
-        this.all = new Ensemble(bounds);
+        this.ensemble = new Ensemble(bounds);
         this.reduction = reduction;
-        this.deeds = new Deeds(all, reduction == Reduction.NONE);
+        this.moves = new Moves(ensemble, reduction == Reduction.NONE);
     }
 
-    Explored run() {
-        add(all.first(), END, TIME, NOTHING);
+    ExplorationResult run() {
+        add(ensemble.first(), END, TIME, NO_EVENTS);
         int begin = 0;
         boolean complete = false;
-        while (goThrough(begin)) {
+        while (exploreRows(begin)) {
             int end = rows.size();
             count(begin, end);
             if (tick == bounds.ticks()) {
@@ -90,25 +90,25 @@ final class Explorer {
             heads.clear();
             for (int row = begin; row < end && violation == null; row++) {
                 if (rows.get(row, NEXT) != COVERED) {
-                    add(all.afterTick(row(row)), row, TIME, NOTHING);
+                    add(ensemble.afterTick(row(row)), row, TIME, NO_EVENTS);
                 }
             }
             begin = end;
         }
         List<String> path = violation == null ? List.of() : path();
-        return new Explored(
+        return new ExplorationResult(
                 rows.size(),
                 pairs,
                 kept,
                 states,
-                deedCount,
+                moveCount,
                 grants,
                 handOvers,
                 losses,
                 holding,
                 ended,
-                all.node(Ensemble.REBORN).cameIn(),
-                all.nodeStates(),
+                ensemble.node(Ensemble.RESTARTED).rejoinedStates(),
+                ensemble.nodeStates(),
                 seen,
                 complete,
                 violation,
@@ -116,97 +116,97 @@ final class Explorer {
     }
 
     /** Verifies for each node that states with equal digests behave equally. Returns the number of steps compared. */
-    long compareWays() {
-        return (long) all.node(0).compareWays()
-                + all.node(1).compareWays()
-                + all.node(Ensemble.REBORN).compareWays();
+    long verifyDigests() {
+        return (long) ensemble.node(0).verifyDigests()
+                + ensemble.node(1).verifyDigests()
+                + ensemble.node(Ensemble.RESTARTED).verifyDigests();
     }
 
-    private boolean goThrough(int begin) {
+    private boolean exploreRows(int begin) {
         for (int number = begin; number < rows.size() && violation == null; number++) {
             if (rows.get(number, NEXT) != COVERED) {
-                goFrom(number);
+                expand(number);
             }
         }
         return violation == null;
     }
 
-    private void goFrom(int number) {
+    private void expand(int number) {
         int[] row = row(number);
-        for (int who = 0; who <= Ensemble.REBORN; who++) {
-            if (who == Ensemble.REBORN && row[who] == Ensemble.NONE) {
-                int[] restarted = all.afterRestart(row, tick);
+        for (int nodeIndex = 0; nodeIndex <= Ensemble.RESTARTED; nodeIndex++) {
+            if (nodeIndex == Ensemble.RESTARTED && row[nodeIndex] == Ensemble.NONE) {
+                int[] restarted = ensemble.afterRestart(row, tick);
                 if (restarted != null) {
-                    add(restarted, number, who, new int[][] {{LocalStates.RESTART}});
+                    add(restarted, number, nodeIndex, new int[][] {{LocalStates.RESTART}});
                 }
                 return;
             }
-            for (Deed deed : deeds.of(who, row, tick)) {
-                done(deed, number, who);
+            for (Move move : moves.of(nodeIndex, row, tick)) {
+                applyMove(move, number, nodeIndex);
             }
         }
     }
 
-    private void done(Deed deed, int number, int who) {
+    private void applyMove(Move move, int number, int nodeIndex) {
         if (violation != null) {
             return;
         }
-        int[] row = deed.row();
-        if (deed.heldBase() != 0) {
+        int[] row = move.row();
+        if (move.heldBase() != 0) {
             grants++;
-            handOvers += row[Ensemble.HELD_BY] == 2 - who ? 1 : 0;
-            int token = (int) (deed.heldBase() - ExploreBounds.at(0).micros());
+            handOvers += row[Ensemble.HELD_BY] == 2 - nodeIndex ? 1 : 0;
+            int token = (int) (move.heldBase() - ExploreBounds.at(0).micros());
             if (token <= row[Ensemble.TOKEN]) {
                 violation = "the token does not rise";
             }
             row[Ensemble.TOKEN] = Math.max(token, row[Ensemble.TOKEN]);
-            row[Ensemble.HELD_BY] = who + 1;
+            row[Ensemble.HELD_BY] = nodeIndex + 1;
         }
-        losses += deed.lost() ? 1 : 0;
-        add(row, number, who, deed.events());
+        losses += move.lost() ? 1 : 0;
+        add(row, number, nodeIndex, move.events());
     }
 
-    private void add(int[] found, int parent, int who, int[][] what) {
-        deedCount++;
+    private void add(int[] found, int parent, int nodeIndex, int[][] moveEvents) {
+        moveCount++;
         if (holds(found, 0) && holds(found, 1)) {
             violation = "two holders";
         }
-        int renaming = reduction == Reduction.ALL ? least(found) : Envelopes.SAME;
-        int[] row = all.renamed(found, renaming);
+        int renaming = reduction == Reduction.ALL ? canonicalRenaming(found) : Envelopes.SAME;
+        int[] row = ensemble.renamed(found, renaming);
         int head = head(row);
         if (violation == null && isCovered(row, head)) {
             return;
         }
-        int[] longer = Arrays.copyOf(row, WIDTH);
-        longer[NEXT] = heads.get(head);
-        longer[PARENT] = parent;
-        longer[WHO] = who;
-        longer[EVENTS] = events.size();
-        longer[RENAMING] = renaming;
-        events.add(what);
-        heads.set(head, rows.add(longer));
+        int[] extended = Arrays.copyOf(row, WIDTH);
+        extended[NEXT] = heads.get(head);
+        extended[PARENT] = parent;
+        extended[NODE] = nodeIndex;
+        extended[EVENTS] = events.size();
+        extended[RENAMING] = renaming;
+        events.add(moveEvents);
+        heads.set(head, rows.add(extended));
     }
 
-    private boolean holds(int[] row, int which) {
-        return all.node(which).isHeld(row[Ensemble.REQUESTER + which], tick);
+    private boolean holds(int[] row, int index) {
+        return ensemble.node(index).isHeld(row[Ensemble.REQUESTER + index], tick);
     }
 
     /** Returns the renaming that produces the lexicographically smallest row. */
-    private int least(int[] row) {
-        int least = Envelopes.SAME;
+    private int canonicalRenaming(int[] row) {
+        int canonicalRenaming = Envelopes.SAME;
         int[] best = row;
-        for (int renaming = 1; renaming < all.renamings(); renaming++) {
-            int[] other = all.renamed(row, renaming);
+        for (int renaming = 1; renaming < ensemble.renamings(); renaming++) {
+            int[] other = ensemble.renamed(row, renaming);
             if (Arrays.compare(other, best) < 0) {
                 best = other;
-                least = renaming;
+                canonicalRenaming = renaming;
             }
         }
-        return least;
+        return canonicalRenaming;
     }
 
     private int head(int[] row) {
-        long key = ((long) row[0] << 22 | row[1]) << 20 | row[Ensemble.REBORN] + 1;
+        long key = ((long) row[0] << 22 | row[1]) << 20 | row[Ensemble.RESTARTED] + 1;
         int head = index.get(key);
         if (head == LongMap.NONE) {
             head = heads.size();
@@ -219,24 +219,24 @@ final class Explorer {
     /** Returns whether another row covers the given row. Rows that the given row covers are omitted from now on. */
     private boolean isCovered(int[] row, int head) {
         int before = END;
-        int at = heads.get(head);
-        while (at != END) {
-            int after = rows.get(at, NEXT);
-            int[] other = row(at);
-            if (all.covers(other, row)) {
+        int current = heads.get(head);
+        while (current != END) {
+            int after = rows.get(current, NEXT);
+            int[] other = row(current);
+            if (ensemble.covers(other, row)) {
                 return true;
             }
-            if (all.covers(row, other)) {
+            if (ensemble.covers(row, other)) {
                 if (before == END) {
                     heads.set(head, after);
                 } else {
                     rows.set(before, NEXT, after);
                 }
-                rows.set(at, NEXT, COVERED);
+                rows.set(current, NEXT, COVERED);
             } else {
-                before = at;
+                before = current;
             }
-            at = after;
+            current = after;
         }
         return false;
     }
@@ -247,7 +247,7 @@ final class Explorer {
             if (rows.get(number, NEXT) != COVERED) {
                 int[] row = row(number);
                 kept++;
-                states += all.combinations(row);
+                states += ensemble.combinations(row);
                 holding += holds(row, 0) || holds(row, 1) ? 1 : 0;
                 ended += hasEnded(row, 0) || hasEnded(row, 1) ? 1 : 0;
                 seen.add(List.of((long) tick, base(row, 0), base(row, 1), (long) row[Ensemble.TOKEN]));
@@ -255,12 +255,12 @@ final class Explorer {
         }
     }
 
-    private boolean hasEnded(int[] row, int which) {
-        return all.node(which).tenure(row[which]) != 0 && !holds(row, which);
+    private boolean hasEnded(int[] row, int index) {
+        return ensemble.node(index).tenure(row[index]) != 0 && !holds(row, index);
     }
 
-    private long base(int[] row, int which) {
-        return holds(row, which) ? all.node(which).base(row[which]) : 0;
+    private long base(int[] row, int index) {
+        return holds(row, index) ? ensemble.node(index).base(row[index]) : 0;
     }
 
     private int[] row(int number) {
@@ -274,32 +274,32 @@ final class Explorer {
      * inferred from the messages that arrive.
      */
     private List<String> path() {
-        List<Integer> way = new ArrayList<>();
-        for (int at = rows.size() - 1; at != END; at = rows.get(at, PARENT)) {
-            way.add(0, at);
+        List<Integer> rowPath = new ArrayList<>();
+        for (int current = rows.size() - 1; current != END; current = rows.get(current, PARENT)) {
+            rowPath.add(0, current);
         }
-        List<String> words = new ArrayList<>();
+        List<String> lines = new ArrayList<>();
         int naming = Envelopes.SAME;
         int time = 0;
-        for (int at : way.subList(1, way.size())) {
-            int who = rows.get(at, WHO);
-            if (who == TIME) {
-                words.add("tick " + ++time);
+        for (int current : rowPath.subList(1, rowPath.size())) {
+            int nodeIndex = rows.get(current, NODE);
+            if (nodeIndex == TIME) {
+                lines.add("tick " + ++time);
             }
-            for (int[] event : events.get(rows.get(at, EVENTS))) {
-                words.add(inWords(who, event[0], naming));
+            for (int[] event : events.get(rows.get(current, EVENTS))) {
+                lines.add(describe(nodeIndex, event[0], naming));
             }
-            naming = Envelopes.composed(Envelopes.inverse(rows.get(at, RENAMING)), naming);
+            naming = Envelopes.composed(Envelopes.inverse(rows.get(current, RENAMING)), naming);
         }
-        return words;
+        return lines;
     }
 
-    private String inWords(int who, int event, int naming) {
-        String name = who == Ensemble.REBORN ? ExploreBounds.VOTERS.get(0) : ExploreBounds.REQUESTERS.get(who);
+    private String describe(int nodeIndex, int event, int naming) {
+        String name = nodeIndex == Ensemble.RESTARTED ? ExploreBounds.VOTERS.get(0) : ExploreBounds.REQUESTERS.get(nodeIndex);
         if (event < 0) {
             return name + " " + LocalStates.EVENTS.get(-1 - event);
         }
-        Envelope envelope = all.envelopes().get(all.envelopes().renamed(event, naming));
+        Envelope envelope = ensemble.envelopes().get(ensemble.envelopes().renamed(event, naming));
         return name + " receives from " + envelope.from() + " " + envelope.message();
     }
 }

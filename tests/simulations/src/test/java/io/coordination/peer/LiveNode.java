@@ -18,7 +18,7 @@ final class LiveNode {
     private static final Resource SEAT = Resource.named("seat");
 
     private final String name;
-    private final boolean votes;
+    private final boolean isVoter;
     private final ExploreBounds bounds;
     private final Envelopes envelopes;
     private final PeerGroup group;
@@ -27,33 +27,33 @@ final class LiveNode {
     private HybridClock clock = new HybridClock();
     private PeerNode node;
     private @Nullable Ticket ticket;
-    private boolean hinted;
-    private int asked;
-    private int said;
+    private boolean isWoken;
+    private int requestCount;
+    private int sendCount;
     private int crashes;
 
     LiveNode(String name, ExploreBounds bounds, Envelopes envelopes) {
         this.name = name;
-        this.votes = ExploreBounds.VOTERS.contains(name);
+        this.isVoter = ExploreBounds.VOTERS.contains(name);
         this.bounds = bounds;
         this.envelopes = envelopes;
         this.group = bounds.group();
         this.times = bounds.times();
         // Start early enough that the voters have already joined
-        node = start(Recovery.Way.WAIT, -bounds.leaseTicks() - 1);
+        node = start(Recovery.Mode.WAIT, -bounds.leaseTicks() - 1);
         node.tick(ExploreBounds.at(0));
         sent.clear();
     }
 
-    private PeerNode start(Recovery.Way way, int tick) {
+    private PeerNode start(Recovery.Mode way, int tick) {
         ProcessId self = process();
         Membership member = Membership.of(self, group, times, (to, run, message) -> {
             // No grant depends on a confirmation. PeerSimulation delivers them under faults.
             if (!(message instanceof PeerMessage.OfVoter answer && answer.confirmsFree())) {
-                sent.add(new Envelope(self, to, run, envelopes.fingerprint(), Envelopes.withoutAsides(message)));
+                sent.add(new Envelope(self, to, run, envelopes.fingerprint(), Envelopes.withoutIrrelevantFields(message)));
             }
         });
-        return new PeerNode(member, clock, way, Ceiling.none(), resource -> hinted = true, ExploreBounds.at(tick));
+        return new PeerNode(member, clock, way, Ceiling.none(), resource -> isWoken = true, ExploreBounds.at(tick));
     }
 
     private ProcessId process() {
@@ -63,40 +63,40 @@ final class LiveNode {
     /** Applies an event, and returns whether it is possible within the bounds. */
     boolean apply(int event, int tick) {
         int before = sent.size();
-        if (!happens(event, tick)) {
+        if (!tryApply(event, tick)) {
             return false;
         }
-        if (hinted) {
+        if (isWoken) {
             // A woken caller retries immediately
-            hinted = false;
-            Ticket own = ticket;
-            if (own != null && node.requester().claim(SEAT) != null) {
-                node.acquire(request(own, tick), answer -> {}, ExploreBounds.at(tick));
+            isWoken = false;
+            Ticket currentTicket = ticket;
+            if (currentTicket != null && node.requester().claim(SEAT) != null) {
+                node.acquire(request(currentTicket, tick), answer -> {}, ExploreBounds.at(tick));
             }
         }
-        if (!votes && sent.size() > before) {
-            said++;
+        if (!isVoter && sent.size() > before) {
+            sendCount++;
         }
-        return said <= bounds.says();
+        return sendCount <= bounds.sends();
     }
 
-    private boolean happens(int event, int tick) {
+    private boolean tryApply(int event, int tick) {
         Claim claim = node.requester().claim(SEAT);
-        Ticket own = ticket;
+        Ticket currentTicket = ticket;
         if (event >= 0) {
             node.receive(envelopes.get(event), ExploreBounds.at(tick));
         } else if (event == LocalStates.TICK) {
             node.tick(ExploreBounds.at(tick));
-        } else if (event == LocalStates.WANT && !votes && claim == null && asked < bounds.asks()) {
-            asked++;
-            own = new Ticket(clock.next(ExploreBounds.at(tick).micros()), process());
-            ticket = own;
-            node.acquire(request(own, tick), answer -> {}, ExploreBounds.at(tick));
-        } else if (event == LocalStates.RELEASE && claim != null && own != null) {
-            node.release(SEAT, own, null, () -> {}, ExploreBounds.at(tick));
-        } else if (event == LocalStates.RENEW && claim != null && own != null && claim.isHeld()) {
-            node.renew(request(own, tick), answer -> {}, ExploreBounds.at(tick));
-        } else if (event == LocalStates.RESTART && votes && crashes < bounds.crashes()) {
+        } else if (event == LocalStates.WANT && !isVoter && claim == null && requestCount < bounds.requests()) {
+            requestCount++;
+            currentTicket = new Ticket(clock.next(ExploreBounds.at(tick).micros()), process());
+            ticket = currentTicket;
+            node.acquire(request(currentTicket, tick), answer -> {}, ExploreBounds.at(tick));
+        } else if (event == LocalStates.RELEASE && claim != null && currentTicket != null) {
+            node.release(SEAT, currentTicket, null, () -> {}, ExploreBounds.at(tick));
+        } else if (event == LocalStates.RENEW && claim != null && currentTicket != null && claim.isHeld()) {
+            node.renew(request(currentTicket, tick), answer -> {}, ExploreBounds.at(tick));
+        } else if (event == LocalStates.RESTART && isVoter && crashes < bounds.crashes()) {
             crashes++;
             clock = new HybridClock();
             node = start(bounds.way(), tick);
@@ -106,25 +106,25 @@ final class LiveNode {
         return true;
     }
 
-    private LeaseRequest request(Ticket own, int tick) {
+    private LeaseRequest request(Ticket currentTicket, int tick) {
         return new LeaseRequest(
-                SEAT, own, group.longestGrant(), new Holder(own.owner(), "explore"), ExploreBounds.at(tick));
+                SEAT, currentTicket, group.longestGrant(), new Holder(currentTicket.owner(), "explore"), ExploreBounds.at(tick));
     }
 
     Digest.Value digest() {
         return new Digest()
                 .add(node)
                 .add(clock)
-                .add(asked)
-                .add(said)
+                .add(requestCount)
+                .add(sendCount)
                 .add(crashes)
                 .value();
     }
 
     // ---- Observable state
 
-    boolean isIn() {
-        return node.isIn();
+    boolean hasJoined() {
+        return node.isRecovered();
     }
 
     boolean hasRestarted() {
@@ -136,7 +136,7 @@ final class LiveNode {
         Claim claim = node.requester().claim(SEAT);
         long heldAt = 0;
         for (int at = 0; claim != null && at <= bounds.ticks(); at++) {
-            heldAt |= Kept.isHeld(claim, ExploreBounds.at(at)) ? 1L << at : 0;
+            heldAt |= PeerInternals.isHeld(claim, ExploreBounds.at(at)) ? 1L << at : 0;
         }
         return heldAt;
     }

@@ -29,7 +29,7 @@ final class LocalStates {
     /** The initial state. */
     static final int FIRST = 0;
 
-    static final int[] NOTHING = {};
+    static final int[] NO_MESSAGES = {};
 
     private static final int FIRST_EVENT = 8;
     private static final int EVENT_BITS = 20;
@@ -45,27 +45,27 @@ final class LocalStates {
     @SuppressWarnings("ArrayRecordComponent") // Arrays save memory, because there are many instances
     record Step(int number, int next, int[] sent) {
 
-        boolean isNothing(int state) {
+        boolean isNoOp(int state) {
             return next == state && sent.length == 0;
         }
     }
 
     /** A cached state: how it was first reached, and its observable properties. */
-    private record Known(
-            int before, int event, int tick, long heldAt, long base, long tenure, boolean isIn, boolean hasRestarted) {}
+    private record KnownState(
+            int before, int event, int tick, long heldAt, long base, long tenure, boolean hasJoined, boolean hasRestarted) {}
 
     private final String name;
     private final ExploreBounds bounds;
     private final Envelopes envelopes;
     private final Map<Digest.Value, Integer> numbers = new HashMap<>();
-    private final List<Known> known = new ArrayList<>();
+    private final List<KnownState> known = new ArrayList<>();
 
     /**
      * For states that were reached on several paths, the last such path: the previous state, the event and the tick.
      */
-    private final Map<Integer, int[]> otherWays = new HashMap<>();
+    private final Map<Integer, int[]> alternativePaths = new HashMap<>();
 
-    private final LongMap stepsOf = new LongMap();
+    private final LongMap stepPositions = new LongMap();
     private final Map<List<Integer>, Integer> stepNumbers = new HashMap<>();
     private final List<Step> steps = new ArrayList<>();
     private final LongMap renamed = new LongMap();
@@ -83,12 +83,12 @@ final class LocalStates {
     @Nullable
     Step step(int state, int event, int tick) {
         long key = ((long) state << TICK_BITS | tick) << EVENT_BITS | event + FIRST_EVENT;
-        int place = stepsOf.get(key);
-        if (place == LongMap.NONE) {
-            place = take(state, event, tick);
-            stepsOf.put(key, place);
+        int position = stepPositions.get(key);
+        if (position == LongMap.NONE) {
+            position = computeStep(state, event, tick);
+            stepPositions.put(key, position);
         }
-        return place == 0 ? null : steps.get(place - 1);
+        return position == 0 ? null : steps.get(position - 1);
     }
 
     /**
@@ -102,9 +102,9 @@ final class LocalStates {
         long key = (long) state << 3 | renaming;
         int known = renamed.get(key);
         if (known == LongMap.NONE) {
-            Known one = this.known.get(state);
-            int event = one.event < 0 ? one.event : envelopes.renamed(one.event, renaming);
-            Step step = step(renamed(one.before, renaming), event, one.tick);
+            KnownState entry = this.known.get(state);
+            int event = entry.event < 0 ? entry.event : envelopes.renamed(entry.event, renaming);
+            Step step = step(renamed(entry.before, renaming), event, entry.tick);
             if (step == null) {
                 throw new IllegalStateException("the behavior of " + name + " depends on the names of the voters");
             }
@@ -130,8 +130,8 @@ final class LocalStates {
         return known.get(state).tenure;
     }
 
-    boolean isIn(int state) {
-        return known.get(state).isIn;
+    boolean hasJoined(int state) {
+        return known.get(state).hasJoined;
     }
 
     boolean hasRestarted(int state) {
@@ -139,8 +139,8 @@ final class LocalStates {
     }
 
     /** Returns the number of states in which the voter has restarted and votes again. */
-    long cameIn() {
-        return known.stream().filter(one -> one.isIn && one.hasRestarted).count();
+    long rejoinedStates() {
+        return known.stream().filter(entry -> entry.hasJoined && entry.hasRestarted).count();
     }
 
     int size() {
@@ -153,42 +153,42 @@ final class LocalStates {
      *
      * @return the number of steps compared
      */
-    int compareWays() {
+    int verifyDigests() {
         int[] compared = {0};
-        stepsOf.keys().forEach(key -> {
+        stepPositions.keys().forEach(key -> {
             int event = (int) (key & (1 << EVENT_BITS) - 1) - FIRST_EVENT;
             int tick = (int) (key >> EVENT_BITS & (1 << TICK_BITS) - 1);
             int state = (int) (key >> EVENT_BITS + TICK_BITS);
-            int[] way = otherWays.get(state);
-            if (way != null && way[2] <= tick) {
-                LiveNode live = live(way[0]);
-                live.apply(way[1], way[2]);
+            int[] path = alternativePaths.get(state);
+            if (path != null && path[2] <= tick) {
+                LiveNode live = live(path[0]);
+                live.apply(path[1], path[2]);
                 live.takeSent();
-                boolean happens = live.apply(event, tick);
+                boolean isPossible = live.apply(event, tick);
                 Step step = step(state, event, tick);
                 compared[0]++;
-                if (happens != (step != null)
+                if (isPossible != (step != null)
                         || step != null
                                 && (numbers.getOrDefault(live.digest(), -1) != step.next()
                                         || !Arrays.equals(live.takeSent(), step.sent()))) {
-                    throw new PeerViolation("two states of " + name + " have the same digest but behave differently: one after " + inWords(state) + ", the other after " + inWords(way[0]) + ", " + way[1] + ", then " + event);
+                    throw new PeerViolation("two states of " + name + " have the same digest but behave differently: one after " + eventsLeadingTo(state) + ", the other after " + eventsLeadingTo(path[0]) + ", " + path[1] + ", then " + event);
                 }
             }
         });
         return compared[0];
     }
 
-    private List<Integer> inWords(int state) {
+    private List<Integer> eventsLeadingTo(int state) {
         List<Integer> events = new ArrayList<>();
-        for (int at = state; at != FIRST; at = known.get(at).before) {
-            events.add(0, known.get(at).event);
+        for (int current = state; current != FIRST; current = known.get(current).before) {
+            events.add(0, known.get(current).event);
         }
         return events;
     }
 
     // ---- Steps
 
-    private int take(int state, int event, int tick) {
+    private int computeStep(int state, int event, int tick) {
         LiveNode live = latest != null && latestState == state ? latest : live(state);
         latest = null;
         live.takeSent();
@@ -201,8 +201,8 @@ final class LocalStates {
         latestState = next;
         List<Integer> key = new ArrayList<>(List.of(next));
         Arrays.stream(live.takeSent()).forEach(key::add);
-        return stepNumbers.computeIfAbsent(key, it -> {
-            int[] sent = it.stream().skip(1).mapToInt(Integer::intValue).toArray();
+        return stepNumbers.computeIfAbsent(key, stepKey -> {
+            int[] sent = stepKey.stream().skip(1).mapToInt(Integer::intValue).toArray();
             steps.add(new Step(steps.size(), next, sent));
             return steps.size();
         });
@@ -210,11 +210,11 @@ final class LocalStates {
 
     private LiveNode live(int state) {
         LiveNode live = fresh();
-        Deque<Known> history = new ArrayDeque<>();
-        for (int at = state; at != FIRST; at = known.get(at).before) {
-            history.push(known.get(at));
+        Deque<KnownState> history = new ArrayDeque<>();
+        for (int current = state; current != FIRST; current = known.get(current).before) {
+            history.push(known.get(current));
         }
-        history.forEach(one -> live.apply(one.event, one.tick));
+        history.forEach(entry -> live.apply(entry.event, entry.tick));
         live.takeSent();
         return live;
     }
@@ -227,12 +227,12 @@ final class LocalStates {
         Digest.Value digest = live.digest();
         Integer number = numbers.putIfAbsent(digest, known.size());
         if (number == null) {
-            known.add(new Known(
-                    before, event, tick, live.heldAt(), live.base(), live.tenure(), live.isIn(), live.hasRestarted()));
+            known.add(new KnownState(
+                    before, event, tick, live.heldAt(), live.base(), live.tenure(), live.hasJoined(), live.hasRestarted()));
             return known.size() - 1;
         }
         if (number != before && number != FIRST) {
-            otherWays.put(number, new int[] {before, event, tick});
+            alternativePaths.put(number, new int[] {before, event, tick});
         }
         return number;
     }

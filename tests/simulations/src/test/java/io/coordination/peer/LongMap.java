@@ -19,25 +19,25 @@ final class LongMap {
     }
 
     int get(long key) {
-        return values[place(key)];
+        return values[slot(key)];
     }
 
     void put(long key, int value) {
-        int place = place(key);
-        if (values[place] == NONE && ++size > keys.length / 2) {
+        int slot = slot(key);
+        if (values[slot] == NONE && ++size > keys.length / 2) {
             grow();
-            place = place(key);
+            slot = slot(key);
         }
-        keys[place] = key;
-        values[place] = value;
+        keys[slot] = key;
+        values[slot] = value;
     }
 
     /** Returns the cached result for a pair, and computes it only on the first call. */
-    boolean remembered(int one, int other, BooleanSupplier look) {
-        long key = (long) one << 32 | other;
+    boolean computeIfAbsent(int first, int second, BooleanSupplier supplier) {
+        long key = (long) first << 32 | second;
         int known = get(key);
         if (known == NONE) {
-            known = look.getAsBoolean() ? 1 : 0;
+            known = supplier.getAsBoolean() ? 1 : 0;
             put(key, known);
         }
         return known == 1;
@@ -46,19 +46,19 @@ final class LongMap {
     /** Returns the keys in no particular order. */
     LongStream keys() {
         return IntStream.range(0, keys.length)
-                .filter(place -> values[place] != NONE)
-                .mapToLong(place -> keys[place]);
+                .filter(slot -> values[slot] != NONE)
+                .mapToLong(slot -> keys[slot]);
     }
 
-    private int place(long key) {
+    private int slot(long key) {
         int mask = keys.length - 1;
         long mixed = (key ^ key >>> 32) * 0xff51afd7ed558ccdL;
         mixed = (mixed ^ mixed >>> 33) * 0xc4ceb9fe1a85ec53L;
-        int place = (int) (mixed >>> 32) & mask;
-        while (values[place] != NONE && keys[place] != key) {
-            place = place + 1 & mask;
+        int slot = (int) (mixed >>> 32) & mask;
+        while (values[slot] != NONE && keys[slot] != key) {
+            slot = slot + 1 & mask;
         }
-        return place;
+        return slot;
     }
 
     private void grow() {
@@ -69,9 +69,9 @@ final class LongMap {
         Arrays.fill(values, NONE);
         for (int i = 0; i < oldKeys.length; i++) {
             if (oldValues[i] != NONE) {
-                int place = place(oldKeys[i]);
-                keys[place] = oldKeys[i];
-                values[place] = oldValues[i];
+                int slot = slot(oldKeys[i]);
+                keys[slot] = oldKeys[i];
+                values[slot] = oldValues[i];
             }
         }
     }

@@ -1,24 +1,24 @@
 package io.coordination.peer;
 
 import io.coordination.Mutant;
-import io.coordination.peer.PeerWalkSetting.Also;
+import io.coordination.peer.PeerWalkSetting.Feature;
 import java.util.stream.Stream;
 
 /** Every rule of the protocol, weakened one at a time, with the violation that results. */
 final class Mutations {
 
-    private static final String TWO = "two holders.*";
+    private static final String TWO_HOLDERS = "two holders.*";
     private static final String TOKEN = "the token does not rise.*";
-    private static final String EITHER = TWO + "|" + TOKEN + "|.*does not exclude others.*";
+    private static final String EITHER = TWO_HOLDERS + "|" + TOKEN + "|.*does not exclude others.*";
     private static final String STUCK = "not everybody is served.*";
     private static final PeerWalkSetting WAITING = PeerWalkSetting.WAITING;
     private static final PeerWalkSetting READING = PeerWalkSetting.READING;
     private static final PeerWalkSetting FRESH = PeerWalkSetting.FRESH;
 
-    private static final PeerWalkSetting CHANGING = READING.with(Also.ROLLOUTS);
-    private static final PeerWalkSetting APART =
-            WAITING.with(Also.DATA_DIRECTORIES).withStrayTicks(20);
-    private static final PeerWalkSetting SET_BACK = READING.with(Also.SNAPSHOTS);
+    private static final PeerWalkSetting CHANGING = READING.with(Feature.ROLLOUTS);
+    private static final PeerWalkSetting DRIFTING_CLOCKS =
+            WAITING.with(Feature.DATA_DIRECTORIES).withStrayTicks(20);
+    private static final PeerWalkSetting RESTORED_SNAPSHOTS = READING.with(Feature.SNAPSHOTS);
 
     private Mutations() {}
 
@@ -30,8 +30,8 @@ final class Mutations {
                         WAITING,
                         Mutant.of(
                                 VoterRecord.class,
-                                "void ask(ProcessId from, Ask ask, Moment now) {",
-                                "$0 if (lease != null && lease.ticket().compareTo(ask.ticket()) > 0) lease = null;")),
+                                "void request(ProcessId from, Ask request, Moment now) {",
+                                "$0 if (lease != null && lease.ticket().compareTo(request.ticket()) > 0) lease = null;")),
                 common(
                         "V2 the exclusion is one tick short",
                         EITHER,
@@ -54,12 +54,12 @@ final class Mutations {
                         "V4 a yield matches the owner only",
                         EITHER,
                         WAITING,
-                        Mutant.of(VoterRecord.class, "current.echo().nanos() < ask.stamp().nanos()", "true")),
+                        Mutant.of(VoterRecord.class, "current.echo().nanos() < request.stamp().nanos()", "true")),
                 common(
                         "V4 an older ASK lowers the echo",
                         EITHER,
                         WAITING,
-                        Mutant.of(VoterRecord.class, "isOld(current, ask.stamp())", "false")),
+                        Mutant.of(VoterRecord.class, "isOutdated(current, request.stamp())", "false")),
                 common(
                         "V5 no floor",
                         TOKEN,
@@ -69,7 +69,7 @@ final class Mutations {
                         "V6 an owner keeps what it gave back",
                         "",
                         WAITING,
-                        Mutant.of(VoterRecord.class, "endsOwnTenure(lease, ask)", "false")),
+                        Mutant.of(VoterRecord.class, "endsOwnTenure(lease, request)", "false")),
                 common(
                         "V7 nothing is pushed",
                         STUCK,
@@ -79,12 +79,12 @@ final class Mutations {
                         "V8 queued requesters are not notified",
                         STUCK,
                         WAITING,
-                        Mutant.of(VoterRecord.class, "!entry.told", "false")),
+                        Mutant.of(VoterRecord.class, "!entry.notified", "false")),
                 rare(
                         "V9 owners are not notified",
                         STUCK,
                         WAITING,
-                        Mutant.of(VoterRecord.class, "tellOwner(from, ask);", "")),
+                        Mutant.of(VoterRecord.class, "notifyOwner(from, request);", "")),
                 rare(
                         "V10 a named successor is passed over",
                         "",
@@ -94,17 +94,17 @@ final class Mutations {
                         "V11 any length is granted",
                         EITHER,
                         WAITING.withOverlongTicks(2),
-                        Mutant.of(Voter.class, "ask.lease().toNanos() >", "false && $0")),
+                        Mutant.of(Voter.class, "request.lease().toNanos() >", "false && $0")),
                 rare(
                         "V12 floors are forgotten with their records",
                         TOKEN,
                         WAITING,
-                        Mutant.of(Voter.class, "floorOfAll, record.floor()", "floorOfAll, 0")),
+                        Mutant.of(Voter.class, "globalFloor, record.floor()", "globalFloor, 0")),
                 rare(
                         "V13 bases above what is stored are granted",
                         TOKEN,
-                        APART,
-                        Mutant.of(Voter.class, "ask.base() > ceiling.stored()", "false")),
+                        DRIFTING_CLOCKS,
+                        Mutant.of(Voter.class, "request.base() > ceiling.stored()", "false")),
                 common("R1 the quorum is one voter short", EITHER, WAITING, Mutant.of(Claim.class, "group().quorum()", "$0 - 1")),
                 common(
                         "R1 messages are counted instead of voters",
@@ -112,7 +112,7 @@ final class Mutations {
                         WAITING,
                         Mutant.of(
                                 Claim.class,
-                                "if (disowned || !isNews(",
+                                "if (disowned || !isNewGrant(",
                                 "for (Vote other : votes) if (counts(vote)) vote = other; $0")),
                 rare(
                         "R1 bases are mixed",
@@ -123,8 +123,8 @@ final class Mutations {
                         "R2 the lease counts from the receipt",
                         EITHER,
                         WAITING,
-                        Mutant.of(Claim.class, "prolong(worth)", "prolong(now)")
-                                .and(Claim.class, "worth(candidate) : null;", "$0 if (worth != null) worth = now;")),
+                        Mutant.of(Claim.class, "extend(quorumStamp)", "extend(now)")
+                                .and(Claim.class, "quorumStamp(candidate) : null;", "$0 if (quorumStamp != null) quorumStamp = now;")),
                 common(
                         "R2 the lease counts from the last ASK",
                         EITHER,
@@ -140,7 +140,7 @@ final class Mutations {
                         Mutant.of(Claim.class, "echo.nanos() > freeMark", "true")
                                 .and(
                                         Claim.class,
-                                        "isNews(Vote vote, long incarnation, Grant grant) {",
+                                        "isNewGrant(Vote vote, long incarnation, Grant grant) {",
                                         "$0 if (true) return vote.echo == null || vote.echo.nanos() < grant.echo().nanos();")),
                 common(
                         "R3 grants from before its yield count",
@@ -149,13 +149,13 @@ final class Mutations {
                         Mutant.of(Claim.class, "echo.nanos() >= vote.yieldMark", "true")
                                 .and(
                                         Claim.class,
-                                        "isNews(Vote vote, long incarnation, Grant grant) {",
+                                        "isNewGrant(Vote vote, long incarnation, Grant grant) {",
                                         "$0 if (true) return grant.echo().nanos() > freeMark;")),
                 common(
                         "R4 a late response revives the lease",
                         EITHER,
                         WAITING,
-                        Mutant.of(Claim.class, "now.nanosSince(countsFrom) >= lasts()", "false")),
+                        Mutant.of(Claim.class, "now.nanosSince(countsFrom) >= validity()", "false")),
                 common(
                         "R4 the deadline uses a late timer",
                         EITHER,
@@ -182,34 +182,34 @@ final class Mutations {
                         STUCK,
                         WAITING,
                         Mutant.of(Claim.class, "long freshBase(Moment now) {", "$0 if (true) return 1_000_000_001;")),
-                common("R8 a request is never retried", STUCK, WAITING, Mutant.of(Claim.class, "askAgain(now);", "")),
+                common("R8 a request is never retried", STUCK, WAITING, Mutant.of(Claim.class, "retry(now);", "")),
                 common(
                         "I1 a restarted process reuses its incarnation",
                         EITHER,
-                        WAITING.with(Also.REUSED_INCARNATIONS),
+                        WAITING.with(Feature.REUSED_INCARNATIONS),
                         Mutant.NONE),
                 rare(
                         "I3 groups that differ talk to each other",
                         EITHER,
                         CHANGING,
                         Mutant.of(PeerNode.class, "envelope.fingerprint() != fingerprint", "false")),
-                rare("C1 two voters change at once", EITHER, CHANGING.with(Also.LEAPS), Mutant.NONE),
+                rare("C1 two voters change at once", EITHER, CHANGING.with(Feature.LEAPS), Mutant.NONE),
                 rare(
                         "C2 a changed list is read from",
                         EITHER,
                         CHANGING,
-                        Mutant.of(Recovery.class, "return Way.WAIT;", "return Way.READ_OR_WAIT;")),
-                rare("C3 the next change begins too soon", EITHER, CHANGING.with(Also.HASTE), Mutant.NONE),
+                        Mutant.of(Recovery.class, "return Mode.WAIT;", "return Mode.READ_OR_WAIT;")),
+                rare("C3 the next change begins too soon", EITHER, CHANGING.with(Feature.HASTE), Mutant.NONE),
                 rare(
                         "S1 a restarted voter votes immediately",
                         EITHER,
                         WAITING,
-                        Mutant.of(Recovery.class, "return in;", "return true;")),
+                        Mutant.of(Recovery.class, "return recovered;", "return true;")),
                 common(
                         "S8 a suspended machine continues without recovery",
                         EITHER,
-                        SET_BACK,
-                        Mutant.of(PeerNode.class, "away - passed / 50 <=", "true || $0")),
+                        RESTORED_SNAPSHOTS,
+                        Mutant.of(PeerNode.class, "drift - elapsed / 50 <=", "true || $0")),
                 rare(
                         "S5 a tick less of quarantine",
                         EITHER,
@@ -229,7 +229,7 @@ final class Mutations {
                                 PeerTimes.class,
                                 "Math.max(exclusion(longestGrant), clockDifference)",
                                 "exclusion(longestGrant)")),
-                rare("S3 one answer less", EITHER, READING, Mutant.of(Recovery.class, "blocking()", "$0 - 1")),
+                rare("S3 one answer less", EITHER, READING, Mutant.of(Recovery.class, "blockingSize()", "$0 - 1")),
                 rare(
                         "S4 leases are not adopted",
                         EITHER,
@@ -239,12 +239,12 @@ final class Mutations {
                         "S3 answers are not checked against each other",
                         EITHER,
                         READING.withVoters(5),
-                        Mutant.of(Recovery.class, "isVoid(entry.getKey(), entry.getValue())", "$0 && false")),
+                        Mutant.of(Recovery.class, "isSuperseded(entry.getKey(), entry.getValue())", "$0 && false")),
                 rare(
                         "S4 incarnations are not adopted",
                         EITHER,
                         READING.withVoters(5),
-                        Mutant.of(Recovery.class, "member.known().learn(answer.standing.incarnations());", "")),
+                        Mutant.of(Recovery.class, "member.known().learn(response.standing.incarnations());", "")),
                 rare(
                         "S4 floors are not adopted",
                         TOKEN,
@@ -254,7 +254,7 @@ final class Mutations {
                         "S4 the base of an adopted lease is trusted",
                         TOKEN,
                         READING,
-                        Mutant.of(VoterRecord.class, "ask.base() == current.base()", "$0 || !current.isBaseKnown()")
+                        Mutant.of(VoterRecord.class, "request.base() == current.base()", "$0 || !current.isBaseKnown()")
                                 .and(Recovery.class, "floor = now.micros()", "floor = Long.MIN_VALUE")),
                 rare(
                         "S4 one of two differing owners is adopted",
@@ -278,7 +278,7 @@ final class Mutations {
                         "S2 recovering voters answer like others",
                         EITHER,
                         READING,
-                        Mutant.of(Recovery.class, "!answer.recovering", "true")),
+                        Mutant.of(Recovery.class, "!response.recovering", "true")),
                 rare(
                         "S6 with workers that may hold",
                         EITHER,
@@ -293,7 +293,7 @@ final class Mutations {
                         "S6 the vector is not compared",
                         EITHER,
                         FRESH,
-                        Mutant.of(Recovery.class, "answer.coldVector.equals(vector)", "($0 || true)")),
+                        Mutant.of(Recovery.class, "response.coldVector.equals(vector)", "($0 || true)")),
                 rare(
                         "S6 without the wait for clocks",
                         TOKEN,
@@ -303,11 +303,11 @@ final class Mutations {
                         "R10 a process asks while its own voter recovers",
                         EITHER,
                         FRESH,
-                        Mutant.of(PeerNode.class, "return isIn() ? null", "return true ? null")));
+                        Mutant.of(PeerNode.class, "return isRecovered() ? null", "return true ? null")));
     }
 
     static Mutation named(String rule) {
-        return all().filter(each -> each.rule().equals(rule))
+        return all().filter(mutation -> mutation.rule().equals(rule))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("No mutation is named " + rule));
     }

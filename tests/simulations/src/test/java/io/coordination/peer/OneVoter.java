@@ -23,7 +23,7 @@ final class OneVoter {
 
     private static final long MILLIS = 1_000_000;
 
-    private final List<PeerMessage> said = new ArrayList<>();
+    private final List<PeerMessage> sent = new ArrayList<>();
     private long now = MILLIS;
     final Voter voter;
 
@@ -35,13 +35,13 @@ final class OneVoter {
         PeerGroup group = new PeerGroup(List.of("a", "b", "c"), LEASE, Duration.ofSeconds(1), true);
         ProcessId self = new ProcessId("a", 1);
         PeerTimes times = PeerTimes.of(group);
-        Membership member = Membership.of(self, group, times, (node, incarnation, message) -> said.add(message));
-        Recovery recovery = new Recovery(member, Recovery.Way.WAIT, moment());
+        Membership member = Membership.of(self, group, times, (node, incarnation, message) -> sent.add(message));
+        Recovery recovery = new Recovery(member, Recovery.Mode.WAIT, moment());
         voter = new Voter(member, recovery, ceiling, 0, moment());
-        pass(times.quarantine() / MILLIS + 1);
+        advance(times.quarantine() / MILLIS + 1);
     }
 
-    void pass(long millis) {
+    void advance(long millis) {
         now += millis * MILLIS;
         voter.tick(moment());
     }
@@ -50,16 +50,16 @@ final class OneVoter {
      * Sends a request, and returns the messages that the voter sends in response. {@code ticket} determines the order
      * of the requests.
      */
-    List<PeerMessage> asks(String node, Resource resource, long ticket, long base, boolean held) {
+    List<PeerMessage> request(String node, Resource resource, long ticket, long base, boolean held) {
         ProcessId process = new ProcessId(node, 1);
-        Ask ask = new Ask(resource, moment(), new Ticket(ticket, process), wall() + base, LEASE, held, false);
-        said.clear();
-        voter.asked(process, ask, moment());
-        return List.copyOf(said);
+        Ask ask = new Ask(resource, moment(), new Ticket(ticket, process), baseOffset() + base, LEASE, held, false);
+        sent.clear();
+        voter.onAcquire(process, ask, moment());
+        return List.copyOf(sent);
     }
 
-    List<PeerMessage> frees(String node) {
-        return frees(node, SEAT, null);
+    List<PeerMessage> release(String node) {
+        return release(node, SEAT, null);
     }
 
     /**
@@ -67,28 +67,28 @@ final class OneVoter {
      *
      * @param next the node id that should get the lease next
      */
-    List<PeerMessage> frees(String node, Resource resource, @Nullable String next) {
-        said.clear();
-        voter.freed(new ProcessId(node, 1), new Free(resource, moment(), next), moment());
-        return List.copyOf(said);
+    List<PeerMessage> release(String node, Resource resource, @Nullable String next) {
+        sent.clear();
+        voter.onFree(new ProcessId(node, 1), new Free(resource, moment(), next), moment());
+        return List.copyOf(sent);
     }
 
     /** Reports that the disk write has completed, and returns the messages that the voter then sends. */
     List<PeerMessage> ceilingTried() {
-        said.clear();
-        voter.ceilingTried(moment());
-        return List.copyOf(said);
+        sent.clear();
+        voter.onCeilingWriteCompleted(moment());
+        return List.copyOf(sent);
     }
 
     /** Returns the state that the voter reports to a recovering voter. */
-    List<PeerMessage> isReadBy(String node) {
-        said.clear();
+    List<PeerMessage> readState(String node) {
+        sent.clear();
         voter.read(new ProcessId(node, 1), new Read(1), moment());
-        return List.copyOf(said);
+        return List.copyOf(sent);
     }
 
     /** Bases are relative to this value, which is above the floor of a voter that recovered by waiting. */
-    long wall() {
+    long baseOffset() {
         return 10_000_000_000L;
     }
 

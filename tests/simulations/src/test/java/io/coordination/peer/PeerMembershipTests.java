@@ -33,7 +33,7 @@ class PeerMembershipTests {
     private final List<AcquireAnswer> answers = new ArrayList<>();
 
     @Test
-    void aMemberOfAnotherGroupHearsInWhatTheyDiffer() {
+    void groupMismatchErrorDescribesTheOtherGroup() {
         start("a", group(VOTERS), 1);
         start("b", group(VOTERS), 1);
         start("c", group(VOTERS), 1);
@@ -53,7 +53,7 @@ class PeerMembershipTests {
     }
 
     @Test
-    void whatAVoterRefusedIsForgottenWhenItListensAgain() {
+    void refusalIsClearedOnceVoterAcceptsAgain() {
         VOTERS.forEach(voter -> start(voter, group(VOTERS), 1));
         PeerLeaseStore member = start("p", group(VOTERS), 1);
         time.advance(GRANT.multipliedBy(2));
@@ -67,19 +67,19 @@ class PeerMembershipTests {
     }
 
     @Test
-    void aVoterDoesNotTakeATicketOfSomebodyElse() {
+    void voterRejectsTicketOfAnotherProcess() {
         VOTERS.forEach(voter -> start(voter, group(VOTERS), 1));
         PeerLeaseStore member = start("p", group(VOTERS), 1);
         time.advance(GRANT.multipliedBy(2));
-        PeerMessage stolen =
+        PeerMessage foreignTicketRequest =
                 new Ask(SEAT, time.now(), ticket("q", 1), time.now().micros(), GRANT, false, false);
         deliver(new Envelope(
-                new ProcessId("p", 1), "a", Envelope.ANY, group(VOTERS).fingerprint(), stolen));
+                new ProcessId("p", 1), "a", Envelope.ANY, group(VOTERS).fingerprint(), foreignTicketRequest));
         assertThat(member.refusals().get("a")).contains("a ticket of q/1");
     }
 
     @Test
-    void aProcessThatHearsOfANewerOneOfItsNodeIsSilentAndSaysWhy() {
+    void supersededProcessStopsAndReportsWhy() {
         start("b", group(VOTERS), 1);
         start("c", group(VOTERS), 1);
         PeerLeaseStore old = start("a", group(VOTERS), 1);
@@ -106,7 +106,7 @@ class PeerMembershipTests {
 
     /** The lock manager has not yet been notified that the lease is no longer reliable. */
     @Test
-    void whatAMachineThatWasAwayHeldIsNotGivenToAnotherAcquisitionOfTheSameProcess() {
+    void leaseHeldAcrossSuspensionIsNotGrantedAgainLocally() {
         VOTERS.forEach(voter -> start(voter, group(VOTERS), 1));
         PeerLeaseStore member = start("p", group(VOTERS), 1);
         time.advance(GRANT.multipliedBy(2));
@@ -124,7 +124,7 @@ class PeerMembershipTests {
     }
 
     @Test
-    void aClosedMemberAnswersThatItIsClosed() {
+    void closedStoreReportsShutdown() {
         PeerLeaseStore member = start("p", group(VOTERS), 1);
         member.close();
         acquire(member, "p", 1, GRANT);
@@ -139,7 +139,7 @@ class PeerMembershipTests {
     }
 
     @Test
-    void theListOfVotersChangesByOneAtATime() {
+    void votersMustChangeOneAtATime() {
         PeerGroup now = group(List.of("a", "b", "d"));
         assertThatThrownBy(() -> builder("a", now, 1).previousVoters(VOTERS))
                 .isInstanceOf(IllegalArgumentException.class)
@@ -147,23 +147,23 @@ class PeerMembershipTests {
                 .hasMessageContaining("adds 1 [d]")
                 .hasMessageContaining("removes 1 [c]")
                 .hasMessageContaining("previous-members");
-        assertThat(builder("a", now, 1).previousVoters(List.of("a", "b")).way()).isEqualTo(Recovery.Way.WAIT);
-        assertThat(builder("a", now, 1).previousVoters(List.of("d", "b", "a")).way())
-                .isEqualTo(Recovery.Way.READ_OR_WAIT);
+        assertThat(builder("a", now, 1).previousVoters(List.of("a", "b")).recoveryMode()).isEqualTo(Recovery.Mode.WAIT);
+        assertThat(builder("a", now, 1).previousVoters(List.of("d", "b", "a")).recoveryMode())
+                .isEqualTo(Recovery.Mode.READ_OR_WAIT);
     }
 
     @Test
-    void aFreshStartNeedsThatWorkersMayNotAsk() {
+    void freshStartRequiresWorkersToBeDisabled() {
         assertThatThrownBy(() -> builder("a", group(VOTERS), 1).fresh(true))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("coordination.peers.workers=false");
         PeerGroup votersOnly = new PeerGroup(VOTERS, GRANT, Duration.ofSeconds(1), false);
-        assertThat(builder("a", votersOnly, 1).fresh(true).way()).isEqualTo(Recovery.Way.FRESH);
+        assertThat(builder("a", votersOnly, 1).fresh(true).recoveryMode()).isEqualTo(Recovery.Mode.FRESH);
     }
 
     @Test
-    void aVoterWhoseDiskFailsSaysSoAndGrantsAgainWhenItWorks() {
-        boolean[] works = {false};
+    void voterReportsDiskFailureAndRecovers() {
+        boolean[] diskWorks = {false};
         for (String voter : VOTERS) {
             PeerLeaseStore member = builder(voter, group(VOTERS), 1)
                     .tokenCeiling(new TokenCeiling() {
@@ -174,7 +174,7 @@ class PeerMembershipTests {
 
                         @Override
                         public CompletionStage<?> raise(long ceiling) {
-                            return works[0]
+                            return diskWorks[0]
                                     ? CompletableFuture.completedFuture(null)
                                     : CompletableFuture.failedFuture(new IllegalStateException("no space left"));
                         }
@@ -183,17 +183,17 @@ class PeerMembershipTests {
             members.put(voter, member);
             member.start();
         }
-        PeerLeaseStore asking = start("p", group(VOTERS), 1);
+        PeerLeaseStore requester = start("p", group(VOTERS), 1);
         time.advance(GRANT.multipliedBy(2));
-        acquire(asking, "p", 1, GRANT);
+        acquire(requester, "p", 1, GRANT);
         time.advance(Duration.ofMillis(300));
-        assertThat(asking.refusals().get("a"))
+        assertThat(requester.refusals().get("a"))
                 .contains("a refuses: it cannot store its token ceiling: no space left")
                 .contains("data directory");
-        works[0] = true;
+        diskWorks[0] = true;
         // The request must be granted right after the disk write, without also waiting for the retry interval.
-        asking.release(SEAT, ticket("p", 1), answer -> {});
-        acquire(asking, "p", 1, GRANT);
+        requester.release(SEAT, ticket("p", 1), answer -> {});
+        acquire(requester, "p", 1, GRANT);
         assertThat(answers.get(answers.size() - 1)).isInstanceOf(AcquireAnswer.Granted.class);
     }
 

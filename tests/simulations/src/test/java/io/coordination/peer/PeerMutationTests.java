@@ -2,7 +2,7 @@ package io.coordination.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coordination.peer.WalkSearch.Found;
+import io.coordination.peer.WalkSearch.Violation;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -17,17 +17,17 @@ class PeerMutationTests {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("common")
-    void aWeakenedRuleIsNoticed(Mutation mutation) {
-        Found found = mutation.mutant()
+    void weakenedRuleIsDetected(Mutation mutation) {
+        Violation found = mutation.mutant()
                 .run(() -> WalkSearch.search(
                         0, PeerWalkTests.SEEDS, mutation.setting(), mutation.healsOneIn(), new TreeMap<>()));
         assertThat(found).as("the violation caused by the mutation").isNotNull();
-        assertThat(found.what()).matches(mutation.expected());
+        assertThat(found.message()).matches(mutation.expected());
     }
 
     /** The build runs no walks for the rare mutations, so this test checks that they still apply to the code. */
     @Test
-    void eachRareMutationFitsTheCode() {
+    void rareMutationsStillApplyToTheCode() {
         assertThat(Mutations.all().filter(Mutation::isRare))
                 .isNotEmpty()
                 .allMatch(each -> each.mutant().run(() -> true));

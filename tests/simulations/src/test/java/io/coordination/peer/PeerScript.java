@@ -5,7 +5,7 @@ import io.coordination.lock.Holder;
 import io.coordination.lock.LeaseRequest;
 import io.coordination.lock.Resource;
 import io.coordination.lock.Ticket;
-import io.coordination.peer.PeerWalkSetting.Also;
+import io.coordination.peer.PeerWalkSetting.Feature;
 import io.coordination.time.HybridClock;
 import io.coordination.time.Moment;
 import java.time.Duration;
@@ -28,25 +28,25 @@ final class PeerScript {
     private final List<Envelope> messages = new ArrayList<>();
     private long tick = 1_000_000;
     private long lastToken;
-    private boolean tokenFell;
+    private boolean tokenDecreased;
 
     PeerScript(PeerWalkSetting setting) {
         this.setting = setting;
         setting.nodes().forEach(node -> members.put(node, new Member(node)));
-        members.values().forEach(member -> member.start(setting.way()));
+        members.values().forEach(member -> member.start(setting.mode()));
     }
 
     // ---- events
 
     /** Lets all voters recover by waiting, and drops the messages that they sent in the meantime. */
-    PeerScript allIn() {
-        pass(Math.max(setting.leaseTicks(), setting.clockTicks()) + 1);
+    PeerScript recoverAllVoters() {
+        advance(Math.max(setting.leaseTicks(), setting.clockTicks()) + 1);
         members.values().forEach(Member::tick);
         messages.clear();
         return this;
     }
 
-    void pass(int ticks) {
+    void advance(int ticks) {
         tick += ticks;
     }
 
@@ -55,28 +55,28 @@ final class PeerScript {
     }
 
     /** Sets the number of ticks by which the instance's wall clock is ahead. */
-    void ahead(String node, int ticks) {
+    void setClockAhead(String node, int ticks) {
         member(node).skew = ticks;
     }
 
     void restart(String node) {
-        restart(node, setting.way());
+        restart(node, setting.mode());
     }
 
     /**
      * Restarts the instance with the given recovery mode and voters. If no voters are given, it keeps its previous
      * list.
      */
-    void restart(String node, Recovery.Way way, String... voters) {
+    void restart(String node, Recovery.Mode mode, String... voters) {
         messages.removeIf(message -> message.to().equals(node) && message.incarnation() != Envelope.ANY);
         Member member = member(node);
         member.group = voters.length == 0 ? member.group : setting.group(List.of(voters));
-        member.start(way);
+        member.start(mode);
     }
 
     /** Restarts the instance with a new list of voters, and with the old list as its previous voters. */
     void rollOut(String node, String... voters) {
-        restart(node, Recovery.wayAfterChange(), voters);
+        restart(node, Recovery.modeAfterVoterChange(), voters);
     }
 
     /** Completes the instance's pending writes to its data directory. */
@@ -88,12 +88,12 @@ final class PeerScript {
         }
     }
 
-    void want(String node) {
-        want(node, setting.leaseTicks());
+    void acquire(String node) {
+        acquire(node, setting.leaseTicks());
     }
 
-    void want(String node, int leaseTicks) {
-        member(node).want(leaseTicks);
+    void acquire(String node, int leaseTicks) {
+        member(node).acquire(leaseTicks);
     }
 
     void renew(String node) {
@@ -140,14 +140,14 @@ final class PeerScript {
     }
 
     /** Delivers all messages on this link in both directions, until none remain. */
-    void talk(String one, String other) {
+    void exchange(String first, String second) {
         for (int i = 0; i < messages.size(); i++) {
             Envelope envelope = messages.get(i);
-            boolean there =
-                    envelope.from().nodeId().equals(one) && envelope.to().equals(other);
-            boolean back =
-                    envelope.from().nodeId().equals(other) && envelope.to().equals(one);
-            if (there || back) {
+            boolean isForward =
+                    envelope.from().nodeId().equals(first) && envelope.to().equals(second);
+            boolean isBackward =
+                    envelope.from().nodeId().equals(second) && envelope.to().equals(first);
+            if (isForward || isBackward) {
                 messages.remove(i);
                 member(envelope.to()).receive(envelope);
                 i = -1;
@@ -174,12 +174,12 @@ final class PeerScript {
                 .toList();
     }
 
-    boolean isIn(String voter) {
-        return member(voter).node().isIn();
+    boolean isRecovered(String voter) {
+        return member(voter).node().isRecovered();
     }
 
-    boolean hasTokenFallen() {
-        return tokenFell;
+    boolean hasTokenDecreased() {
+        return tokenDecreased;
     }
 
     private Envelope take(String from, String to, Class<? extends PeerMessage> kind) {
@@ -211,12 +211,12 @@ final class PeerScript {
         private long incarnation;
         private long skew;
         private @Nullable PeerNode node;
-        private @Nullable Claim seen;
+        private @Nullable Claim lastSeenClaim;
         private @Nullable Ticket ticket;
 
         Member(String name) {
             this.name = name;
-            this.disk = setting.has(Also.DATA_DIRECTORIES) ? new WalkDisk() : null;
+            this.disk = setting.has(Feature.DATA_DIRECTORIES) ? new WalkDisk() : null;
         }
 
         PeerNode node() {
@@ -231,7 +231,7 @@ final class PeerScript {
             return new Moment(tick * PeerWalk.TICK, (tick + skew) * 1_000);
         }
 
-        void start(Recovery.Way way) {
+        void start(Recovery.Mode mode) {
             if (disk != null) {
                 disk.crash();
             }
@@ -243,10 +243,10 @@ final class PeerScript {
                             self,
                             group,
                             setting.times(),
-                            (to, run, message) ->
-                                    messages.add(new Envelope(self, to, run, group.fingerprint(), message))),
+                            (to, recipientIncarnation, message) ->
+                                    messages.add(new Envelope(self, to, recipientIncarnation, group.fingerprint(), message))),
                     clock,
-                    way,
+                    mode,
                     disk == null ? Ceiling.none() : disk.ceiling(),
                     hinted -> {},
                     now());
@@ -255,15 +255,15 @@ final class PeerScript {
 
         void tick() {
             node().tick(now());
-            look();
+            trackToken();
         }
 
         void receive(Envelope envelope) {
             node().receive(envelope, now());
-            look();
+            trackToken();
         }
 
-        void want(int leaseTicks) {
+        void acquire(int leaseTicks) {
             ticket = new Ticket(clock.next(now().micros()), new ProcessId(name, incarnation));
             node().acquire(request(ticket, leaseTicks), answer -> {}, now());
         }
@@ -278,33 +278,33 @@ final class PeerScript {
 
         boolean holds() {
             Claim claim = node().requester().claim(SEAT);
-            return claim != null && Kept.isHeld(claim, now());
+            return claim != null && PeerInternals.isHeld(claim, now());
         }
 
         private Ticket ticket() {
-            Ticket drawn = ticket;
-            if (drawn == null) {
+            Ticket current = ticket;
+            if (current == null) {
                 throw new AssertionError(name + " has not requested a lease");
             }
-            return drawn;
+            return current;
         }
 
         @SuppressWarnings("ReferenceEquality") // claims are compared by identity
-        private void look() {
+        private void trackToken() {
             Claim claim = node().requester().claim(SEAT);
-            if (claim != null && claim != seen && Kept.isHeld(claim, now())) {
-                seen = claim;
-                tokenFell |= claim.base <= lastToken;
+            if (claim != null && claim != lastSeenClaim && PeerInternals.isHeld(claim, now())) {
+                lastSeenClaim = claim;
+                tokenDecreased |= claim.base <= lastToken;
                 lastToken = claim.base;
             }
         }
 
-        private LeaseRequest request(Ticket asked, int leaseTicks) {
+        private LeaseRequest request(Ticket requestTicket, int leaseTicks) {
             return new LeaseRequest(
                     SEAT,
-                    asked,
+                    requestTicket,
                     Duration.ofNanos(leaseTicks * PeerWalk.TICK),
-                    new Holder(asked.owner(), "script"),
+                    new Holder(requestTicket.owner(), "script"),
                     now());
         }
     }

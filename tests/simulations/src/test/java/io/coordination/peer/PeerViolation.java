@@ -5,7 +5,7 @@ final class PeerViolation extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    PeerViolation(String what) {
-        super(what);
+    PeerViolation(String message) {
+        super(message);
     }
 }

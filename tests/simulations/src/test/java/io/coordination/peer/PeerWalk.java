@@ -6,7 +6,7 @@ import io.coordination.lock.LeaseRequest;
 import io.coordination.lock.Resource;
 import io.coordination.lock.Ticket;
 import io.coordination.peer.PeerMessage.KnownLease;
-import io.coordination.peer.PeerWalkSetting.Also;
+import io.coordination.peer.PeerWalkSetting.Feature;
 import io.coordination.time.HybridClock;
 import io.coordination.time.Moment;
 import java.time.Duration;
@@ -33,10 +33,10 @@ final class PeerWalk {
     private static final long LEAD = 200;
 
     private static final Resource SEAT = Resource.named("seat");
-    private static final int MOST_MESSAGES = 60;
+    private static final int MAX_MESSAGES = 60;
 
     /** The limit in the healed phase. Further messages are delivered in the next tick. */
-    private static final int MOST_IN_A_TICK = 200;
+    private static final int MAX_MESSAGES_PER_TICK = 200;
 
     private final SplittableRandom random;
     private final PeerWalkSetting setting;
@@ -78,14 +78,14 @@ final class PeerWalk {
         this.crashWeight = random.nextInt(25);
         this.newestWeight = random.nextInt(9);
         this.lossOneIn = 10 + random.nextInt(100);
-        this.rolloutWeight = setting.has(Also.ROLLOUTS) ? 5 + random.nextInt(40) : 0;
+        this.rolloutWeight = setting.has(Feature.ROLLOUTS) ? 5 + random.nextInt(40) : 0;
     }
 
     /** The configured clock difference must also cover the lead of a hybrid clock over its wall clock. */
     private long skewMicros() {
         int ticks = setting.clockTicks() + setting.strayTicks();
-        long most = ticks * MICROS - LEAD;
-        return Math.max(0, Math.min(most, random.nextInt(ticks + 1) * MICROS));
+        long max = ticks * MICROS - LEAD;
+        return Math.max(0, Math.min(max, random.nextInt(ticks + 1) * MICROS));
     }
 
     String trace() {
@@ -111,17 +111,17 @@ final class PeerWalk {
                 .filter(member -> member.node == null || !member.isRolledOut())
                 .forEach(Member::start);
         members.forEach(member -> member.served = false);
-        members.forEach(Member::want);
+        members.forEach(Member::acquire);
         long end = tick + setting.healTicks();
         while (!members.stream().allMatch(Member::isServed) || !isDrained()) {
             if (tick > end) {
-                throw new PeerViolation("an instance was not served, or state remains, after the faults have stopped: " + members.stream().map(Member::inWords).toList());
+                throw new PeerViolation("an instance was not served, or state remains, after the faults have stopped: " + members.stream().map(Member::describe).toList());
             }
-            for (int i = 0; i < MOST_IN_A_TICK && !messages.isEmpty(); i++) {
+            for (int i = 0; i < MAX_MESSAGES_PER_TICK && !messages.isEmpty(); i++) {
                 deliver(messages.remove(0));
                 check();
             }
-            members.forEach(Member::letGo);
+            members.forEach(Member::releaseIfServed);
             tick++;
             count("simulated ms");
             members.forEach(Member::store);
@@ -147,11 +147,11 @@ final class PeerWalk {
         }
         int dice = random.nextInt(1_000);
         if (dice < 600 && !messages.isEmpty()) {
-            deliverSome();
+            deliverRandomMessage();
         } else if (dice < 600 + timeWeight) {
-            pass();
+            advance();
         } else if (dice < 840) {
-            member.want();
+            member.acquire();
         } else if (dice < 900) {
             member.release();
         } else if (dice < 940) {
@@ -164,7 +164,7 @@ final class PeerWalk {
             Member other = members.get(random.nextInt(members.size()));
             if (other.node == null) {
                 other.start();
-            } else if (setting.has(Also.SNAPSHOTS) && random.nextInt(2) == 0) {
+            } else if (setting.has(Feature.SNAPSHOTS) && random.nextInt(2) == 0) {
                 other.restore();
             } else {
                 other.crash();
@@ -183,13 +183,13 @@ final class PeerWalk {
             Member next = behind.get(random.nextInt(behind.size()));
             next.node = null;
             next.start(true);
-        } else if (isRolloutOver()) {
+        } else if (isRolloutComplete()) {
             List<String> changed = new ArrayList<>(voters);
-            for (int change = 0; change < (setting.has(Also.LEAPS) ? 2 : 1); change++) {
-                String one = setting.mostVoters()
-                        .get(random.nextInt(setting.mostVoters().size()));
-                if (!changed.remove(one)) {
-                    changed.add(one);
+            for (int change = 0; change < (setting.has(Feature.LEAPS) ? 2 : 1); change++) {
+                String candidate = setting.allVoters()
+                        .get(random.nextInt(setting.allVoters().size()));
+                if (!changed.remove(candidate)) {
+                    changed.add(candidate);
                 }
             }
             if (changed.size() > 1) {
@@ -200,20 +200,20 @@ final class PeerWalk {
         }
     }
 
-    private boolean isRolloutOver() {
+    private boolean isRolloutComplete() {
         return members.stream()
                 .allMatch(member ->
-                        member.isRolledOut() && (setting.has(Also.HASTE) || member.node != null && member.node.isIn()));
+                        member.isRolledOut() && (setting.has(Feature.HASTE) || member.node != null && member.node.isRecovered()));
     }
 
-    private void deliverSome() {
+    private void deliverRandomMessage() {
         if (messages.isEmpty()) {
             return;
         }
         int size = messages.size();
         int dice = random.nextInt(10);
-        int place = dice < newestWeight ? size - 1 : dice < 9 ? 0 : random.nextInt(size);
-        Envelope envelope = random.nextInt(8) == 0 ? messages.get(place) : messages.remove(place);
+        int index = dice < newestWeight ? size - 1 : dice < 9 ? 0 : random.nextInt(size);
+        Envelope envelope = random.nextInt(8) == 0 ? messages.get(index) : messages.remove(index);
         if (random.nextInt(lossOneIn) == 0) {
             log("lost %s", envelope);
             return;
@@ -226,12 +226,12 @@ final class PeerWalk {
             if (member.name.equals(envelope.to()) && member.node != null) {
                 log("%s receives %s", member, envelope);
                 member.step((node, now) -> node.receive(envelope, now));
-                member.comeIfHinted();
+                member.retryIfHinted();
             }
         }
     }
 
-    private void pass() {
+    private void advance() {
         tick++;
         count("simulated ms");
         log("tick %s", tick);
@@ -251,7 +251,7 @@ final class PeerWalk {
         Member holder = null;
         for (Member member : members) {
             Claim claim = member.claim();
-            if (claim == null || !Kept.isHeld(claim, member.here())) {
+            if (claim == null || !PeerInternals.isHeld(claim, member.correctedNow())) {
                 continue;
             }
             if (holder != null) {
@@ -259,11 +259,11 @@ final class PeerWalk {
             }
             holder = member;
             requireExclusion(member, claim);
-            if (claim.base < lastToken || claim.base == lastToken && claim != member.seen) {
+            if (claim.base < lastToken || claim.base == lastToken && claim != member.lastSeenClaim) {
                 throw new PeerViolation("the token does not rise: " + claim.base + " after " + lastToken);
             }
-            if (claim != member.seen) {
-                member.seen = claim;
+            if (claim != member.lastSeenClaim) {
+                member.lastSeenClaim = claim;
                 count("grants");
                 log("%s holds with base %s", member, claim.base);
                 lastToken = claim.base;
@@ -276,18 +276,18 @@ final class PeerWalk {
     private void requireExclusion(Member holder, Claim claim) {
         for (Member member : members) {
             Voter voter = member.node == null ? null : member.node.voter();
-            if (voter == null || !voter.isIn() || !holder.group.isVoter(member.name)) {
+            if (voter == null || !voter.isVoting() || !holder.group.isVoter(member.name)) {
                 continue;
             }
             Vote vote = claim.votes.of(member.name);
             if (!claim.counts(vote)
                     || vote.echo == null
                     || vote.incarnation != member.incarnation
-                    || holder.here().nanosSince(vote.echo) >= claim.authority()) {
+                    || holder.correctedNow().nanosSince(vote.echo) >= claim.authority()) {
                 continue;
             }
             VoterRecord record = voter.record(SEAT);
-            KnownLease lease = record == null ? null : record.lease(member.here());
+            KnownLease lease = record == null ? null : record.lease(member.correctedNow());
             if (lease == null || !holder.process().equals(lease.owner())) {
                 throw new PeerViolation(member + " does not exclude others from what " + holder + " holds");
             }
@@ -299,7 +299,7 @@ final class PeerWalk {
         if (!healed && message instanceof PeerMessage.OfVoter answer && answer.confirmsFree()) {
             return;
         }
-        if (!healed && messages.size() >= MOST_MESSAGES) {
+        if (!healed && messages.size() >= MAX_MESSAGES) {
             messages.remove(random.nextInt(messages.size()));
         }
         messages.add(new Envelope(from, to, run, fingerprint, message));
@@ -336,7 +336,7 @@ final class PeerWalk {
         PeerNode node;
 
         @Nullable
-        Claim seen;
+        Claim lastSeenClaim;
 
         private boolean hinted;
         private @Nullable Ticket ticket;
@@ -356,8 +356,8 @@ final class PeerWalk {
             return new Moment(offset + (tick - startedAt - setBack) * TICK, tick * MICROS + skewMicros);
         }
 
-        Moment here() {
-            return node == null ? now() : node.here(now());
+        Moment correctedNow() {
+            return node == null ? now() : node.corrected(now());
         }
 
         /** Returns whether this instance was started with the current list of voters. */
@@ -377,41 +377,41 @@ final class PeerWalk {
         void start(boolean rollsOut) {
             // Until every voter on the list has recovered, starting voters must wait. That is the purpose of
             // previous-members.
-            boolean changes = rollsOut && !isRolloutOver() && setting.has(Also.ROLLOUTS);
+            boolean changes = rollsOut && !isRolloutComplete() && setting.has(Feature.ROLLOUTS);
             group = rollsOut ? setting.group(voters) : group;
-            incarnation = setting.has(Also.REUSED_INCARNATIONS) ? 1 : incarnation + 1;
+            incarnation = setting.has(Feature.REUSED_INCARNATIONS) ? 1 : incarnation + 1;
             startedAt = tick;
             setBack = 0;
             skewMicros = setting.strayTicks() > 0 ? skewMicros() : skewMicros;
             inputs = new ArrayList<>();
-            make(changes ? Recovery.wayAfterChange() : setting.way(), now());
+            createNode(changes ? Recovery.modeAfterVoterChange() : setting.mode(), now());
             log("%s starts, with %s", this, group.voters());
             tick();
         }
 
-        private void make(Recovery.Way way, Moment at) {
+        private void createNode(Recovery.Mode mode, Moment at) {
             clock = new HybridClock();
             ticket = null;
-            seen = null;
+            lastSeenClaim = null;
             ProcessId self = process();
             long fingerprint = group.fingerprint();
             if (random.nextInt(2) == 0) {
                 disk.store();
             }
             disk.crash();
-            PeerNode made = new PeerNode(
+            PeerNode created = new PeerNode(
                     Membership.of(self, group, times, (to, run, message) -> {
                         if (!mute) {
                             send(self, to, run, fingerprint, message);
                         }
                     }),
                     clock,
-                    way,
-                    setting.has(Also.DATA_DIRECTORIES) ? disk.ceiling() : Ceiling.none(),
+                    mode,
+                    setting.has(Feature.DATA_DIRECTORIES) ? disk.ceiling() : Ceiling.none(),
                     resource -> hinted = true,
                     at);
-            inputs.add(new Input(at, (node, now) -> {}, way));
-            node = made;
+            inputs.add(new Input(at, (node, now) -> {}, mode));
+            node = created;
         }
 
         void crash() {
@@ -438,15 +438,15 @@ final class PeerWalk {
                 return;
             }
             count("snapshots");
-            List<Input> again = inputs.subList(0, 1 + random.nextInt(kept));
-            setBack += (now().nanos() - again.get(again.size() - 1).at.nanos()) / TICK;
+            List<Input> replayed = inputs.subList(0, 1 + random.nextInt(kept));
+            setBack += (now().nanos() - replayed.get(replayed.size() - 1).at.nanos()) / TICK;
             log("%s is set back by %s ticks", this, setBack);
             inputs = new ArrayList<>();
             mute = true;
-            make(again.get(0).way, again.get(0).at);
-            for (Input input : again.subList(1, again.size())) {
+            createNode(replayed.get(0).mode, replayed.get(0).at);
+            for (Input input : replayed.subList(1, replayed.size())) {
                 inputs.add(input);
-                input.what.accept(Objects.requireNonNull(node), input.at);
+                input.action.accept(Objects.requireNonNull(node), input.at);
             }
             mute = false;
             tick();
@@ -464,12 +464,12 @@ final class PeerWalk {
         }
 
         /** All inputs of a process pass through this method, so that they can be replayed. */
-        void step(BiConsumer<PeerNode, Moment> what) {
+        void step(BiConsumer<PeerNode, Moment> action) {
             if (node != null) {
-                if (setting.has(Also.SNAPSHOTS)) {
-                    inputs.add(new Input(now(), what, setting.way()));
+                if (setting.has(Feature.SNAPSHOTS)) {
+                    inputs.add(new Input(now(), action, setting.mode()));
                 }
-                what.accept(node, now());
+                action.accept(node, now());
             }
         }
 
@@ -478,59 +478,59 @@ final class PeerWalk {
             return node == null ? null : node.requester().claim(SEAT);
         }
 
-        void want() {
+        void acquire() {
             if (node != null && claim() == null) {
-                Ticket drawn = new Ticket(clock.next(now().micros()), process());
-                ticket = drawn;
+                Ticket current = new Ticket(clock.next(now().micros()), process());
+                ticket = current;
                 log("%s requests with %s", this, ticket);
-                step((node, now) -> node.acquire(request(drawn, now), answer -> {}, now));
+                step((node, now) -> node.acquire(request(current, now), answer -> {}, now));
             }
         }
 
-        void comeIfHinted() {
-            Ticket drawn = ticket;
-            if (hinted && drawn != null && claim() != null) {
-                step((node, now) -> node.acquire(request(drawn, now), answer -> {}, now));
+        void retryIfHinted() {
+            Ticket current = ticket;
+            if (hinted && current != null && claim() != null) {
+                step((node, now) -> node.acquire(request(current, now), answer -> {}, now));
             }
             hinted = false;
         }
 
         void renew() {
-            Ticket drawn = ticket;
-            if (drawn != null && claim() != null) {
+            Ticket current = ticket;
+            if (current != null && claim() != null) {
                 log("%s renews", this);
-                step((node, now) -> node.renew(request(drawn, now), answer -> {}, now));
+                step((node, now) -> node.renew(request(current, now), answer -> {}, now));
             }
         }
 
         void release() {
-            Ticket drawn = ticket;
-            if (drawn != null && claim() != null) {
+            Ticket current = ticket;
+            if (current != null && claim() != null) {
                 log("%s releases", this);
                 String next = random.nextInt(6) == 0 ? members.get(0).name : null;
-                step((node, now) -> node.release(SEAT, drawn, next, () -> {}, now));
+                step((node, now) -> node.release(SEAT, current, next, () -> {}, now));
             }
         }
 
         void requeue() {
             if (claim() != null) {
                 release();
-                want();
+                acquire();
             }
         }
 
         /** In the healed phase, a holder counts as served and releases its lease. */
         @SuppressWarnings("ReferenceEquality") // claims are compared by identity
-        void letGo() {
+        void releaseIfServed() {
             Claim claim = claim();
-            if (claim != null && claim == seen || served && claim != null && !claim.isHeld()) {
+            if (claim != null && claim == lastSeenClaim || served && claim != null && !claim.isHeld()) {
                 release();
             } else if (claim == null && !served) {
-                want();
+                acquire();
             }
         }
 
-        String inWords() {
+        String describe() {
             if (node == null) {
                 return this + " is down";
             }
@@ -539,9 +539,9 @@ final class PeerWalk {
             return this + (served ? " was served" : " was not served")
                     + (claim == null
                             ? ""
-                            : ", has a claim that is due at " + (claim.due() - here().nanos())
+                            : ", has a claim that is due at " + (claim.due() - correctedNow().nanos())
                                     + (claim.isHeld() ? " held" : " wanted"))
-                    + (voter == null ? "" : voter.isIn() ? ", has " + voter.size() + " records" : ", is recovering")
+                    + (voter == null ? "" : voter.isVoting() ? ", has " + voter.size() + " records" : ", is recovering")
                     + ", is due at " + (node.due() - now().nanos());
         }
 
@@ -555,9 +555,9 @@ final class PeerWalk {
             }
         }
 
-        private LeaseRequest request(Ticket asked, Moment now) {
+        private LeaseRequest request(Ticket requestTicket, Moment now) {
             Duration lease = Duration.ofNanos(times.longestGrant() + setting.overlongTicks() * TICK);
-            return new LeaseRequest(SEAT, asked, lease, new Holder(asked.owner(), "walk"), now);
+            return new LeaseRequest(SEAT, requestTicket, lease, new Holder(requestTicket.owner(), "walk"), now);
         }
 
         @Override
@@ -566,5 +566,5 @@ final class PeerWalk {
         }
     }
 
-    private record Input(Moment at, BiConsumer<PeerNode, Moment> what, Recovery.Way way) {}
+    private record Input(Moment at, BiConsumer<PeerNode, Moment> action, Recovery.Mode mode) {}
 }

@@ -9,22 +9,22 @@ import java.util.function.Consumer;
 final class PeerWalkSetting {
 
     private final String expression;
-    private final Recovery.Way way;
+    private final Recovery.Mode mode;
     private int voters = 3;
     private int workers;
     private int leaseTicks = 3;
     private int overlongTicks;
     private int clockTicks = 3;
     private int strayTicks;
-    private List<Also> with = List.of();
+    private List<Feature> with = List.of();
 
-    private PeerWalkSetting(String expression, Recovery.Way way) {
+    private PeerWalkSetting(String expression, Recovery.Mode mode) {
         this.expression = expression;
-        this.way = way;
+        this.mode = mode;
     }
 
     /** Events that occur only in some walks. */
-    enum Also {
+    enum Feature {
         /** A restarted process reuses the incarnation of the previous one. */
         REUSED_INCARNATIONS,
         /** Voters have data directories, which survive their crashes. */
@@ -42,18 +42,18 @@ final class PeerWalkSetting {
     private static final String VOTERS = "abcde";
     private static final String WORKERS = "pq";
 
-    static final PeerWalkSetting WAITING = of("WAITING", 2, Recovery.Way.WAIT);
-    static final PeerWalkSetting READING = of("READING", 2, Recovery.Way.READ_OR_WAIT);
-    static final PeerWalkSetting FRESH = of("FRESH", 0, Recovery.Way.FRESH);
+    static final PeerWalkSetting WAITING = of("WAITING", 2, Recovery.Mode.WAIT);
+    static final PeerWalkSetting READING = of("READING", 2, Recovery.Mode.READ_OR_WAIT);
+    static final PeerWalkSetting FRESH = of("FRESH", 0, Recovery.Mode.FRESH);
 
-    private static PeerWalkSetting of(String name, int workers, Recovery.Way way) {
-        PeerWalkSetting setting = new PeerWalkSetting("PeerWalkSetting." + name, way);
+    private static PeerWalkSetting of(String name, int workers, Recovery.Mode mode) {
+        PeerWalkSetting setting = new PeerWalkSetting("PeerWalkSetting." + name, mode);
         setting.workers = workers;
         return setting;
     }
 
-    private PeerWalkSetting but(String said, Consumer<PeerWalkSetting> change) {
-        PeerWalkSetting copy = new PeerWalkSetting(expression + "." + said, way);
+    private PeerWalkSetting derive(String call, Consumer<PeerWalkSetting> change) {
+        PeerWalkSetting copy = new PeerWalkSetting(expression + "." + call, mode);
         copy.voters = voters;
         copy.workers = workers;
         copy.leaseTicks = leaseTicks;
@@ -66,41 +66,41 @@ final class PeerWalkSetting {
     }
 
     PeerWalkSetting withVoters(int count) {
-        return but("withVoters(" + count + ")", copy -> copy.voters = count);
+        return derive("withVoters(" + count + ")", copy -> copy.voters = count);
     }
 
     /** Sets the number of instances without a vote. */
     PeerWalkSetting withWorkers(int count) {
-        return but("withWorkers(" + count + ")", copy -> copy.workers = count);
+        return derive("withWorkers(" + count + ")", copy -> copy.workers = count);
     }
 
     PeerWalkSetting withLeaseTicks(int ticks) {
-        return but("withLeaseTicks(" + ticks + ")", copy -> copy.leaseTicks = ticks);
+        return derive("withLeaseTicks(" + ticks + ")", copy -> copy.leaseTicks = ticks);
     }
 
     /** Sets by how much some requests exceed the maximum lease. */
     PeerWalkSetting withOverlongTicks(int ticks) {
-        return but("withOverlongTicks(" + ticks + ")", copy -> copy.overlongTicks = ticks);
+        return derive("withOverlongTicks(" + ticks + ")", copy -> copy.overlongTicks = ticks);
     }
 
     /** Sets the configured maximum difference between wall clocks. */
     PeerWalkSetting withClockTicks(int ticks) {
-        return but("withClockTicks(" + ticks + ")", copy -> copy.clockTicks = ticks);
+        return derive("withClockTicks(" + ticks + ")", copy -> copy.clockTicks = ticks);
     }
 
     /** Sets by how much the wall clocks actually exceed that difference. */
     PeerWalkSetting withStrayTicks(int ticks) {
-        return but("withStrayTicks(" + ticks + ")", copy -> copy.strayTicks = ticks);
+        return derive("withStrayTicks(" + ticks + ")", copy -> copy.strayTicks = ticks);
     }
 
-    PeerWalkSetting with(Also also) {
-        List<Also> more = new ArrayList<>(with);
-        more.add(also);
-        return but("with(PeerWalkSetting.Feature." + also + ")", copy -> copy.with = List.copyOf(more));
+    PeerWalkSetting with(Feature feature) {
+        List<Feature> features = new ArrayList<>(with);
+        features.add(feature);
+        return derive("with(PeerWalkSetting.Feature." + feature + ")", copy -> copy.with = List.copyOf(features));
     }
 
-    Recovery.Way way() {
-        return way;
+    Recovery.Mode mode() {
+        return mode;
     }
 
     int leaseTicks() {
@@ -119,13 +119,13 @@ final class PeerWalkSetting {
         return strayTicks;
     }
 
-    boolean has(Also also) {
-        return with.contains(also);
+    boolean has(Feature feature) {
+        return with.contains(feature);
     }
 
     /** Returns all instances that ever vote, followed by those that never do. */
     List<String> nodes() {
-        List<String> nodes = new ArrayList<>(mostVoters());
+        List<String> nodes = new ArrayList<>(allVoters());
         for (int i = 0; i < workers; i++) {
             nodes.add(WORKERS.substring(i, i + 1));
         }
@@ -133,8 +133,8 @@ final class PeerWalkSetting {
     }
 
     /** Returns all instances that vote at some time. */
-    List<String> mostVoters() {
-        return names(has(Also.ROLLOUTS) ? VOTERS.length() : voters);
+    List<String> allVoters() {
+        return names(has(Feature.ROLLOUTS) ? VOTERS.length() : voters);
     }
 
     PeerGroup group() {

@@ -2,8 +2,8 @@ package io.coordination.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coordination.peer.PeerWalkSetting.Also;
-import io.coordination.peer.WalkSearch.Found;
+import io.coordination.peer.PeerWalkSetting.Feature;
+import io.coordination.peer.WalkSearch.Violation;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -24,15 +24,15 @@ class PeerWalkTests {
     @MethodSource("settings")
     void noInterleavingBreaksTheRules(String name, PeerWalkSetting setting) {
         Map<String, Integer> counts = new TreeMap<>();
-        Found found = WalkSearch.search(0, SEEDS, setting, WalkSearch.HEALS_ONE_IN, counts);
-        assertThat(found).as(() -> found == null ? "" : found.inWords(setting)).isNull();
+        Violation found = WalkSearch.search(0, SEEDS, setting, WalkSearch.HEALS_ONE_IN, counts);
+        assertThat(found).as(() -> found == null ? "" : found.describe(setting)).isNull();
         // A search in which nothing is granted cannot find a violation.
         assertThat(counts.get("grants")).isGreaterThan((int) SEEDS);
         assertThat(counts.get("crashes")).isGreaterThan((int) SEEDS);
-        if (setting.has(Also.ROLLOUTS)) {
+        if (setting.has(Feature.ROLLOUTS)) {
             assertThat(counts.get("rollouts")).isGreaterThan((int) SEEDS / 2);
         }
-        if (setting.has(Also.SNAPSHOTS)) {
+        if (setting.has(Feature.SNAPSHOTS)) {
             assertThat(counts.get("snapshots")).isGreaterThan((int) SEEDS / 2);
         }
     }
@@ -43,7 +43,7 @@ class PeerWalkTests {
     }
 
     @Test
-    void theSameSeedGivesTheSameTrace() {
+    void sameSeedProducesSameTrace() {
         for (long seed = 0; seed < 20; seed++) {
             assertThat(trace(seed)).isNotEmpty().isEqualTo(trace(seed));
         }

@@ -29,8 +29,8 @@ final class PlainExplorer {
     private final ExploreBounds bounds;
     private final Envelopes envelopes;
     private final List<LocalStates> nodes = new ArrayList<>();
-    private final Set<State> known = new HashSet<>();
-    private final ArrayDeque<State> open = new ArrayDeque<>();
+    private final Set<State> visited = new HashSet<>();
+    private final ArrayDeque<State> frontier = new ArrayDeque<>();
     private final Set<List<Long>> seen = new HashSet<>();
     private @Nullable String violation;
 
@@ -43,31 +43,31 @@ final class PlainExplorer {
         for (String name : ExploreBounds.VOTERS) {
             // If voters recover by waiting, each may restart once. If a voter recovers by reading, only the first may
             // restart.
-            boolean restarts = bounds.way() == Recovery.Way.WAIT || name.equals("a");
+            boolean restarts = bounds.way() == Recovery.Mode.WAIT || name.equals("a");
             nodes.add(new LocalStates(name, restarts ? bounds : bounds.withCrashes(0), envelopes));
         }
     }
 
     void run() {
         add(new State(0, List.of(0, 0, 0, 0, 0), new BitSet(), 0));
-        while (!open.isEmpty() && violation == null) {
-            goFrom(open.pop());
+        while (!frontier.isEmpty() && violation == null) {
+            expand(frontier.pop());
         }
     }
 
     int states() {
-        return known.size();
+        return visited.size();
     }
 
-    /** See {@link Explored#pairs}. */
+    /** See {@link ExplorationResult#pairs}. */
     long pairs() {
-        return known.stream()
+        return visited.stream()
                 .map(state -> List.of(state.tick, state.nodes.get(0), state.nodes.get(1)))
                 .distinct()
                 .count();
     }
 
-    /** See {@link Explored#seen}. */
+    /** See {@link ExplorationResult#seen}. */
     Set<List<Long>> seen() {
         return seen;
     }
@@ -77,17 +77,17 @@ final class PlainExplorer {
         return violation;
     }
 
-    private void goFrom(State state) {
-        for (int who = 0; who < COUNT; who++) {
+    private void expand(State state) {
+        for (int nodeIndex = 0; nodeIndex < COUNT; nodeIndex++) {
             for (int event = LocalStates.RESTART; event <= LocalStates.TICK; event++) {
-                happens(state, who, event);
+                apply(state, nodeIndex, event);
             }
             for (int message = state.sent.nextSetBit(0); message >= 0; message = state.sent.nextSetBit(message + 1)) {
-                boolean isTo = who < VOTERS
-                        ? envelopes.isToRequester(message, who)
-                        : envelopes.isToVoter(message, who - VOTERS);
-                if (isTo) {
-                    happens(state, who, message);
+                boolean isRecipient = nodeIndex < VOTERS
+                        ? envelopes.isToRequester(message, nodeIndex)
+                        : envelopes.isToVoter(message, nodeIndex - VOTERS);
+                if (isRecipient) {
+                    apply(state, nodeIndex, message);
                 }
             }
         }
@@ -96,18 +96,18 @@ final class PlainExplorer {
         }
     }
 
-    private void happens(State state, int who, int event) {
-        LocalStates node = nodes.get(who);
-        int before = state.nodes.get(who);
+    private void apply(State state, int nodeIndex, int event) {
+        LocalStates node = nodes.get(nodeIndex);
+        int before = state.nodes.get(nodeIndex);
         Step step = node.step(before, event, state.tick);
-        if (step == null || step.isNothing(before)) {
+        if (step == null || step.isNoOp(before)) {
             return;
         }
         List<Integer> next = new ArrayList<>(state.nodes);
-        next.set(who, step.next());
+        next.set(nodeIndex, step.next());
         BitSet sent = (BitSet) state.sent.clone();
-        for (int one : step.sent()) {
-            sent.set(one);
+        for (int envelope : step.sent()) {
+            sent.set(envelope);
         }
         long token = state.token;
         if (node.isHeld(step.next(), state.tick) && node.tenure(step.next()) != node.tenure(before)) {
@@ -121,7 +121,7 @@ final class PlainExplorer {
     }
 
     private void add(State state) {
-        if (!known.add(state)) {
+        if (!visited.add(state)) {
             return;
         }
         long p = held(state, 0);
@@ -130,12 +130,12 @@ final class PlainExplorer {
             violation = "two holders";
         }
         seen.add(List.of((long) state.tick, p, q, state.token));
-        open.push(state);
+        frontier.push(state);
     }
 
-    private long held(State state, int who) {
-        LocalStates node = nodes.get(who);
-        int local = state.nodes.get(who);
+    private long held(State state, int nodeIndex) {
+        LocalStates node = nodes.get(nodeIndex);
+        int local = state.nodes.get(nodeIndex);
         return node.isHeld(local, state.tick) ? node.base(local) : 0;
     }
 }

@@ -64,13 +64,13 @@ final class SentSets {
     boolean includes(int set, int other) {
         return set == other
                 || other == EMPTY
-                || inclusions.remembered(set, other, () -> looksIncluded(sets.get(other), sets.get(set)));
+                || inclusions.computeIfAbsent(set, other, () -> isSubset(sets.get(other), sets.get(set)));
     }
 
     /** Returns the union of the given sets. */
-    int[] all(IntStream some) {
+    int[] all(IntStream setIds) {
         long[] union = new long[bitOf.size() / 64 + 1];
-        some.distinct().forEach(set -> {
+        setIds.distinct().forEach(set -> {
             long[] words = sets.get(set);
             for (int i = 0; i < words.length; i++) {
                 union[i] |= words[i];
@@ -83,9 +83,9 @@ final class SentSets {
                 .toArray();
     }
 
-    private static boolean looksIncluded(long[] less, long[] more) {
-        for (int i = 0; i < less.length; i++) {
-            if ((less[i] & ~(i < more.length ? more[i] : 0)) != 0) {
+    private static boolean isSubset(long[] subset, long[] more) {
+        for (int i = 0; i < subset.length; i++) {
+            if ((subset[i] & ~(i < more.length ? more[i] : 0)) != 0) {
                 return false;
             }
         }

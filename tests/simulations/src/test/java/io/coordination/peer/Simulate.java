@@ -1,7 +1,7 @@
 package io.coordination.peer;
 
-import io.coordination.peer.PeerWalkSetting.Also;
-import io.coordination.peer.WalkSearch.Found;
+import io.coordination.peer.PeerWalkSetting.Feature;
+import io.coordination.peer.WalkSearch.Violation;
 import io.coordination.test.simulation.PeerSimulation;
 import io.coordination.test.simulation.SimulationViolation;
 import java.util.ArrayList;
@@ -28,16 +28,16 @@ public final class Simulate {
     private Simulate() {}
 
     public static void main(String[] arguments) throws InterruptedException {
-        List<String> given = Arrays.asList(arguments);
-        long seeds = number(given, "--seeds", 100_000);
-        long first = number(given, "--seed", 0);
+        List<String> options = Arrays.asList(arguments);
+        long seeds = number(options, "--seeds", 100_000);
+        long first = number(options, "--seed", 0);
         Simulate simulate = new Simulate();
         try {
-            if (given.contains("--mutations")) {
+            if (options.contains("--mutations")) {
                 simulate.mutations(seeds);
-            } else if (given.contains("--explore")) {
+            } else if (options.contains("--explore")) {
                 simulate.failed = !ExploreMain.run(simulate.threads);
-            } else if (given.contains("--chaos")) {
+            } else if (options.contains("--chaos")) {
                 simulate.chaos(first, seeds);
             } else {
                 simulate.walks(first, seeds);
@@ -49,25 +49,25 @@ public final class Simulate {
     }
 
     private void walks(long first, long seeds) throws InterruptedException {
-        long each = seeds / settings().size();
+        long seedsPerSetting = seeds / settings().size();
         for (Map.Entry<String, PeerWalkSetting> setting : settings().entrySet()) {
             Map<String, Integer> counts = new TreeMap<>();
-            long begun = System.nanoTime();
-            Found found = search(first, each, setting.getValue(), WalkSearch.HEALS_ONE_IN, counts);
-            double seconds = (System.nanoTime() - begun) / 1e9;
+            long startedAt = System.nanoTime();
+            Violation found = search(first, seedsPerSetting, setting.getValue(), WalkSearch.HEALS_ONE_IN, counts);
+            double seconds = (System.nanoTime() - startedAt) / 1e9;
             System.out.printf(
                     "%-24s %,d walks in %,.0f s (%,.0f a second): %s%n",
-                    setting.getKey(), each, seconds, each / seconds, counts);
+                    setting.getKey(), seedsPerSetting, seconds, seedsPerSetting / seconds, counts);
             if (found != null) {
                 failed = true;
-                System.out.println(found.inWords(setting.getValue()));
+                System.out.println(found.describe(setting.getValue()));
             }
         }
     }
 
     private void chaos(long first, long seeds) {
         Map<String, Integer> counts = new TreeMap<>();
-        long begun = System.nanoTime();
+        long startedAt = System.nanoTime();
         for (long seed = first; seed < first + seeds; seed++) {
             PeerSimulation simulation = new PeerSimulation(seed, seeds == 1);
             try {
@@ -79,9 +79,9 @@ public final class Simulate {
                         seed, violation.getMessage(), seed);
             }
             System.out.print(simulation.trace());
-            simulation.counts().forEach((what, count) -> counts.merge(what, count, Integer::sum));
+            simulation.counts().forEach((label, count) -> counts.merge(label, count, Integer::sum));
         }
-        double seconds = (System.nanoTime() - begun) / 1e9;
+        double seconds = (System.nanoTime() - startedAt) / 1e9;
         System.out.printf("%,d runs in %,.0f s (%,.1f a second): %s%n", seeds, seconds, seeds / seconds, counts);
     }
 
@@ -89,47 +89,47 @@ public final class Simulate {
     private void mutations(long seeds) throws InterruptedException {
         System.out.printf("| rule removed | found | walks until found, median of 5 |%n|---|---|---:|%n");
         for (Mutation mutation : Mutations.all().toList()) {
-            long[] taken = new long[5];
-            @Nullable String what = null;
-            for (int i = 0; i < taken.length; i++) {
+            long[] walksNeeded = new long[5];
+            @Nullable String label = null;
+            for (int i = 0; i < walksNeeded.length; i++) {
                 long start = i * seeds;
-                Found found = mutation.mutant()
+                Violation found = mutation.mutant()
                         .run(() -> search(start, seeds, mutation.setting(), mutation.healsOneIn(), new TreeMap<>()));
-                taken[i] = found == null ? Long.MAX_VALUE : found.seed() - start;
-                what = found == null ? what : found.what().replaceAll("[:,].*", "");
+                walksNeeded[i] = found == null ? Long.MAX_VALUE : found.seed() - start;
+                label = found == null ? label : found.message().replaceAll("[:,].*", "");
                 if (found == null && i == 0) {
                     break;
                 }
             }
-            Arrays.sort(taken);
+            Arrays.sort(walksNeeded);
             System.out.printf(
                     "| %s | %s | %s |%n",
                     mutation.rule(),
-                    what == null ? "not in " + seeds + " walks" : what,
-                    what == null || taken[2] == Long.MAX_VALUE ? "-" : String.format("%,d", taken[2] + 1));
+                    label == null ? "not in " + seeds + " walks" : label,
+                    label == null || walksNeeded[2] == Long.MAX_VALUE ? "-" : String.format("%,d", walksNeeded[2] + 1));
         }
     }
 
-    private @Nullable Found search(
+    private @Nullable Violation search(
             long first, long seeds, PeerWalkSetting setting, int healsOneIn, Map<String, Integer> counts)
             throws InterruptedException {
         int parallel = Runtime.getRuntime().availableProcessors();
-        for (long begun = first; begun < first + seeds; begun += (long) parallel * BATCH) {
-            List<Future<@Nullable Found>> batches = new ArrayList<>();
+        for (long startedAt = first; startedAt < first + seeds; startedAt += (long) parallel * BATCH) {
+            List<Future<@Nullable Violation>> batches = new ArrayList<>();
             List<Map<String, Integer>> counted = new ArrayList<>();
             for (int i = 0; i < parallel; i++) {
-                long start = begun + (long) i * BATCH;
-                long many = Math.min(BATCH, first + seeds - start);
-                Map<String, Integer> own = new TreeMap<>();
-                counted.add(own);
-                batches.add(threads.submit(() -> WalkSearch.search(start, many, setting, healsOneIn, own)));
+                long start = startedAt + (long) i * BATCH;
+                long batchSize = Math.min(BATCH, first + seeds - start);
+                Map<String, Integer> batchCounts = new TreeMap<>();
+                counted.add(batchCounts);
+                batches.add(threads.submit(() -> WalkSearch.search(start, batchSize, setting, healsOneIn, batchCounts)));
             }
-            Found found = null;
-            for (Future<@Nullable Found> batch : batches) {
-                Found one = result(batch);
-                found = found == null ? one : found;
+            Violation found = null;
+            for (Future<@Nullable Violation> batch : batches) {
+                Violation batchResult = result(batch);
+                found = found == null ? batchResult : found;
             }
-            counted.forEach(own -> own.forEach((what, count) -> counts.merge(what, count, Integer::sum)));
+            counted.forEach(batchCounts -> batchCounts.forEach((label, count) -> counts.merge(label, count, Integer::sum)));
             if (found != null) {
                 return found;
             }
@@ -137,7 +137,7 @@ public final class Simulate {
         return null;
     }
 
-    private static @Nullable Found result(Future<@Nullable Found> batch) throws InterruptedException {
+    private static @Nullable Violation result(Future<@Nullable Violation> batch) throws InterruptedException {
         try {
             return batch.get();
         } catch (ExecutionException failure) {
@@ -152,19 +152,19 @@ public final class Simulate {
         settings.put("three voters that read", PeerWalkSetting.READING);
         settings.put("five voters that read", PeerWalkSetting.READING.withVoters(5));
         settings.put("three voters, fresh", PeerWalkSetting.FRESH);
-        settings.put("voters come and go", PeerWalkSetting.READING.with(Also.ROLLOUTS));
+        settings.put("voters come and go", PeerWalkSetting.READING.with(Feature.ROLLOUTS));
         settings.put(
                 "clocks far apart",
                 PeerWalkSetting.READING
-                        .with(Also.DATA_DIRECTORIES)
-                        .with(Also.SNAPSHOTS)
+                        .with(Feature.DATA_DIRECTORIES)
+                        .with(Feature.SNAPSHOTS)
                         .withStrayTicks(20));
-        settings.put("machines set back", PeerWalkSetting.READING.with(Also.SNAPSHOTS));
+        settings.put("machines set back", PeerWalkSetting.READING.with(Feature.SNAPSHOTS));
         return settings;
     }
 
-    private static long number(List<String> given, String name, long otherwise) {
-        int place = given.indexOf(name);
-        return place < 0 ? otherwise : Long.parseLong(given.get(place + 1).replace("_", ""));
+    private static long number(List<String> options, String name, long defaultValue) {
+        int index = options.indexOf(name);
+        return index < 0 ? defaultValue : Long.parseLong(options.get(index + 1).replace("_", ""));
     }
 }

@@ -57,7 +57,7 @@ final class VoterSets {
     private final Map<List<Integer>, Integer> filtered = new HashMap<>();
     private final LongMap ticked = new LongMap();
     private final LongMap restarted = new LongMap();
-    private final LongMap cameIn = new LongMap();
+    private final LongMap successors = new LongMap();
     private final LongMap covers = new LongMap();
 
     /**
@@ -71,7 +71,7 @@ final class VoterSets {
     }
 
     int first() {
-        return closed(0, LocalStates.NOTHING, new long[] {state(LocalStates.FIRST, SentSets.EMPTY)});
+        return closure(0, LocalStates.NO_MESSAGES, new long[] {state(LocalStates.FIRST, SentSets.EMPTY)});
     }
 
     /** Returns the set after further messages have been sent to the voter. */
@@ -86,7 +86,7 @@ final class VoterSets {
                     .toArray();
             result = value.gone
                     ? number(new Value(value.tick, true, inputs, value.states))
-                    : closed(value.tick, inputs, value.states);
+                    : closure(value.tick, inputs, value.states);
             additions.put(key, result);
         }
         return result;
@@ -98,10 +98,10 @@ final class VoterSets {
         Integer result = filtered.get(key);
         if (result == null) {
             Value value = sets.get(set);
-            long[] left = Arrays.stream(value.states)
-                    .filter(state -> Arrays.stream(envelopes).anyMatch(one -> sent.contains(sentOf(state), one)))
+            long[] remaining = Arrays.stream(value.states)
+                    .filter(state -> Arrays.stream(envelopes).anyMatch(item -> sent.contains(sentOf(state), item)))
                     .toArray();
-            result = number(new Value(value.tick, value.gone, value.inputs, left));
+            result = number(new Value(value.tick, value.gone, value.inputs, remaining));
             filtered.put(key, result);
         }
         return result;
@@ -113,7 +113,7 @@ final class VoterSets {
             Value value = sets.get(set);
             result = value.gone
                     ? number(new Value(value.tick + 1, true, value.inputs, value.states))
-                    : closed(value.tick + 1, value.inputs, value.states);
+                    : closure(value.tick + 1, value.inputs, value.states);
             ticked.put(set, result);
         }
         return result;
@@ -135,16 +135,16 @@ final class VoterSets {
     }
 
     /** Replaces the voter with a successor in the given state. */
-    int comeIn(int set, int local) {
+    int replaceWithSuccessor(int set, int local) {
         long key = (long) set << 32 | local;
-        int result = cameIn.get(key);
+        int result = successors.get(key);
         if (result == LongMap.NONE) {
             Value value = sets.get(set);
             long[] states = Arrays.stream(value.states)
                     .map(state -> state(local, sentOf(state)))
                     .toArray();
-            result = closed(value.tick, value.inputs, states);
-            cameIn.put(key, result);
+            result = closure(value.tick, value.inputs, states);
+            successors.put(key, result);
         }
         return result;
     }
@@ -172,17 +172,17 @@ final class VoterSets {
 
     /** Returns whether every future of the other set is also possible from this set. */
     boolean covers(int set, int other) {
-        return set == other || covers.remembered(set, other, () -> looksCovered(sets.get(other), sets.get(set)));
+        return set == other || covers.computeIfAbsent(set, other, () -> computeCovers(sets.get(other), sets.get(set)));
     }
 
     // ---- steps
 
-    private boolean looksCovered(Value less, Value more) {
-        if (less.gone != more.gone || less.tick != more.tick || !isSubset(less.inputs, more.inputs)) {
+    private boolean computeCovers(Value smaller, Value more) {
+        if (smaller.gone != more.gone || smaller.tick != more.tick || !isSubset(smaller.inputs, more.inputs)) {
             return false;
         }
         int from = 0;
-        for (long state : less.states) {
+        for (long state : smaller.states) {
             int local = localOf(state);
             while (from < more.states.length && localOf(more.states[from]) < local) {
                 from++;
@@ -201,19 +201,19 @@ final class VoterSets {
     private static List<Integer> key(int set, int[] envelopes) {
         List<Integer> key = new ArrayList<>(1 + envelopes.length);
         key.add(set);
-        for (int one : envelopes) {
-            key.add(one);
+        for (int item : envelopes) {
+            key.add(item);
         }
         return key;
     }
 
-    private static boolean isSubset(int[] less, int[] more) {
+    private static boolean isSubset(int[] smaller, int[] more) {
         int at = 0;
-        for (int one : less) {
-            while (at < more.length && more[at] < one) {
+        for (int item : smaller) {
+            while (at < more.length && more[at] < item) {
                 at++;
             }
-            if (at == more.length || more[at] != one) {
+            if (at == more.length || more[at] != item) {
                 return false;
             }
         }
@@ -221,30 +221,30 @@ final class VoterSets {
     }
 
     /** Returns the closure of the states under all events that can occur at this time. */
-    private int closed(int tick, int[] inputs, long[] states) {
+    private int closure(int tick, int[] inputs, long[] states) {
         Maximal maximal = new Maximal();
         for (long state : states) {
             maximal.add(localOf(state), sentOf(state));
         }
-        while (!maximal.open.isEmpty()) {
-            long state = maximal.open.pop();
-            if (maximal.isIn(state)) {
+        while (!maximal.frontier.isEmpty()) {
+            long state = maximal.frontier.pop();
+            if (maximal.contains(state)) {
                 for (int input : inputs) {
-                    happens(maximal, state, input, tick);
+                    apply(maximal, state, input, tick);
                 }
-                happens(maximal, state, LocalStates.TICK, tick);
+                apply(maximal, state, LocalStates.TICK, tick);
                 if (restarts) {
-                    happens(maximal, state, LocalStates.RESTART, tick);
+                    apply(maximal, state, LocalStates.RESTART, tick);
                 }
             }
         }
         return number(new Value(tick, false, inputs, maximal.states()));
     }
 
-    private void happens(Maximal maximal, long state, int event, int tick) {
+    private void apply(Maximal maximal, long state, int event, int tick) {
         int local = localOf(state);
         Step step = voter.step(local, event, tick);
-        if (step != null && !step.isNothing(local)) {
+        if (step != null && !step.isNoOp(local)) {
             maximal.add(step.next(), sent.with(sentOf(state), step.number(), step.sent()));
         }
     }
@@ -275,27 +275,27 @@ final class VoterSets {
     private final class Maximal {
 
         private final Map<Integer, List<Integer>> sentBy = new HashMap<>();
-        private final ArrayDeque<Long> open = new ArrayDeque<>();
+        private final ArrayDeque<Long> frontier = new ArrayDeque<>();
 
         void add(int local, int more) {
-            List<Integer> known = sentBy.computeIfAbsent(local, none -> new ArrayList<>(1));
-            for (int one : known) {
-                if (sent.includes(one, more)) {
+            List<Integer> known = sentBy.computeIfAbsent(local, key -> new ArrayList<>(1));
+            for (int item : known) {
+                if (sent.includes(item, more)) {
                     return;
                 }
             }
-            known.removeIf(one -> sent.includes(more, one));
+            known.removeIf(item -> sent.includes(more, item));
             known.add(more);
-            open.push(state(local, more));
+            frontier.push(state(local, more));
         }
 
-        boolean isIn(long state) {
+        boolean contains(long state) {
             return sentBy.getOrDefault(localOf(state), List.of()).contains(sentOf(state));
         }
 
         long[] states() {
             return sentBy.entrySet().stream()
-                    .flatMapToLong(entry -> entry.getValue().stream().mapToLong(one -> state(entry.getKey(), one)))
+                    .flatMapToLong(entry -> entry.getValue().stream().mapToLong(item -> state(entry.getKey(), item)))
                     .sorted()
                     .toArray();
         }

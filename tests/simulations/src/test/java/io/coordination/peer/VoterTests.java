@@ -24,125 +24,125 @@ class VoterTests {
     private final OneVoter a = new OneVoter();
 
     @Test
-    void aWaiterThatDiedDoesNotHideFromTheOwnerThatOthersWait() {
-        a.asks("owner", SEAT, 1, 1, false);
-        a.asks("dead", SEAT, 0, 2, false);
+    void deadWaiterDoesNotHideOtherWaitersFromOwner() {
+        a.request("owner", SEAT, 1, 1, false);
+        a.request("dead", SEAT, 0, 2, false);
         for (int i = 0; i < 3; i++) {
-            a.pass(4_000);
-            a.asks("owner", SEAT, 1, 1, true);
+            a.advance(4_000);
+            a.request("owner", SEAT, 1, 1, true);
         }
-        assertThat(a.asks("waiter", SEAT, 2, 3, false)).hasAtLeastOneElementOfType(Wanted.class);
+        assertThat(a.request("waiter", SEAT, 2, 3, false)).hasAtLeastOneElementOfType(Wanted.class);
     }
 
     @Test
-    void aFreeEndsARequestThatWaitsForTheDisk() {
+    void freeCancelsRequestWaitingForDisk() {
         Ceiling ceiling = new Ceiling(0, 2, bound -> {});
         OneVoter slow = new OneVoter(ceiling);
-        slow.asks("done", SEAT, 1, 1, false);
-        slow.asks("next", SEAT, 2, 2, false);
-        slow.pass(10);
-        slow.frees("done");
-        ceiling.raised(slow.wall() + 10);
+        slow.request("done", SEAT, 1, 1, false);
+        slow.request("next", SEAT, 2, 2, false);
+        slow.advance(10);
+        slow.release("done");
+        ceiling.raised(slow.baseOffset() + 10);
         assertThat(slow.ceilingTried())
                 .singleElement()
                 .isInstanceOfSatisfying(
-                        Grant.class, grant -> assertThat(grant.base()).isEqualTo(slow.wall() + 2));
+                        Grant.class, grant -> assertThat(grant.base()).isEqualTo(slow.baseOffset() + 2));
     }
 
     @Test
-    void anOwnerWithoutAMajorityGetsNoNewBaseWhileAnEarlierOneWaits() {
-        a.asks("owner", SEAT, 2, 1, false);
-        a.asks("earlier", SEAT, 1, 2, false);
-        a.pass(10);
-        assertThat(a.asks("owner", SEAT, 2, 3, false))
+    void ownerWithoutMajorityKeepsBaseWhileEarlierWaits() {
+        a.request("owner", SEAT, 2, 1, false);
+        a.request("earlier", SEAT, 1, 2, false);
+        a.advance(10);
+        assertThat(a.request("owner", SEAT, 2, 3, false))
                 .singleElement()
                 .isInstanceOfSatisfying(
-                        Grant.class, grant -> assertThat(grant.base()).isEqualTo(a.wall() + 1));
-        a.pass(10);
-        a.frees("earlier");
-        assertThat(a.asks("owner", SEAT, 2, 3, false))
+                        Grant.class, grant -> assertThat(grant.base()).isEqualTo(a.baseOffset() + 1));
+        a.advance(10);
+        a.release("earlier");
+        assertThat(a.request("owner", SEAT, 2, 3, false))
                 .singleElement()
                 .isInstanceOfSatisfying(
-                        Grant.class, grant -> assertThat(grant.base()).isEqualTo(a.wall() + 3));
+                        Grant.class, grant -> assertThat(grant.base()).isEqualTo(a.baseOffset() + 3));
     }
 
     @Test
-    void aFreeLeaseIsNotKeptForOneThatAnEarlierOneHasOvertaken() {
-        a.asks("owner", SEAT, 3, 5, false);
-        a.asks("behind", SEAT, 2, 4, false);
-        a.pass(10);
-        assertThat(a.frees("owner"))
+    void reservationIsDroppedWhenEarlierTicketArrives() {
+        a.request("owner", SEAT, 3, 5, false);
+        a.request("behind", SEAT, 2, 4, false);
+        a.advance(10);
+        assertThat(a.release("owner"))
                 .as("reserved for the waiter whose base is behind")
                 .singleElement()
                 .isInstanceOfSatisfying(
                         Stale.class, stale -> assertThat(stale.confirmsFree()).isTrue());
-        a.asks("earlier", SEAT, 1, 4, false);
-        a.pass(10);
-        assertThat(a.asks("behind", SEAT, 2, 6, false)).hasExactlyElementsOfTypes(Queued.class);
-        assertThat(a.asks("earlier", SEAT, 1, 6, false)).hasAtLeastOneElementOfType(Grant.class);
+        a.request("earlier", SEAT, 1, 4, false);
+        a.advance(10);
+        assertThat(a.request("behind", SEAT, 2, 6, false)).hasExactlyElementsOfTypes(Queued.class);
+        assertThat(a.request("earlier", SEAT, 1, 6, false)).hasAtLeastOneElementOfType(Grant.class);
     }
 
     @Test
-    void theQueueHasAnEnd() {
-        a.asks("owner", SEAT, 0, 1, false);
-        for (int i = 1; i <= VoterRecord.LONGEST_QUEUE; i++) {
-            assertThat(a.asks("waiter-" + i, SEAT, i, 1 + i, false)).hasAtLeastOneElementOfType(Queued.class);
+    void queueLengthIsBounded() {
+        a.request("owner", SEAT, 0, 1, false);
+        for (int i = 1; i <= VoterRecord.MAX_QUEUE_LENGTH; i++) {
+            assertThat(a.request("waiter-" + i, SEAT, i, 1 + i, false)).hasAtLeastOneElementOfType(Queued.class);
         }
         for (int i = 0; i < 3; i++) {
-            List<PeerMessage> answer = a.asks("late-" + i, SEAT, 2_000 + i, 2_000 + i, false);
+            List<PeerMessage> answer = a.request("late-" + i, SEAT, 2_000 + i, 2_000 + i, false);
             assertThat(answer)
                     .singleElement()
                     .isInstanceOfSatisfying(
                             Refused.class,
                             refused -> assertThat(refused.reason()).contains("full"));
-            assertThat(record().waiting()).isEqualTo(VoterRecord.LONGEST_QUEUE);
+            assertThat(record().waiting()).isEqualTo(VoterRecord.MAX_QUEUE_LENGTH);
         }
-        a.pass(1);
-        assertThat(a.asks("waiter-1", SEAT, 1, 2, false))
+        a.advance(1);
+        assertThat(a.request("waiter-1", SEAT, 1, 2, false))
                 .as("a queued waiter keeps its place")
                 .hasAtLeastOneElementOfType(Queued.class);
-        a.frees("waiter-2");
-        assertThat(a.asks("late-1", SEAT, 3_000, 3_000, false)).hasAtLeastOneElementOfType(Queued.class);
+        a.release("waiter-2");
+        assertThat(a.request("late-1", SEAT, 3_000, 3_000, false)).hasAtLeastOneElementOfType(Queued.class);
     }
 
     @Test
-    void theNumberOfResourcesHasAnEnd() {
-        Mutant.of(Voter.class, "young.size() + old.size()", "$0 + MOST_RESOURCES - 1")
+    void numberOfResourcesIsBounded() {
+        Mutant.of(Voter.class, "young.size() + old.size()", "$0 + MAX_RESOURCES - 1")
                 .run(() -> {
                     OneVoter full = new OneVoter();
-                    assertThat(full.asks("one", SEAT, 1, 1, false)).hasExactlyElementsOfTypes(Grant.class);
+                    assertThat(full.request("one", SEAT, 1, 1, false)).hasExactlyElementsOfTypes(Grant.class);
                     Resource another = Resource.named("another");
-                    assertThat(full.asks("one", another, 2, 2, false)).hasExactlyElementsOfTypes(Refused.class);
-                    full.frees("one", another, "two");
+                    assertThat(full.request("one", another, 2, 2, false)).hasExactlyElementsOfTypes(Refused.class);
+                    full.release("one", another, "two");
                     assertThat(full.voter.record(another)).isNull();
-                    full.pass(1);
-                    return assertThat(full.asks("one", SEAT, 1, 1, true))
+                    full.advance(1);
+                    return assertThat(full.request("one", SEAT, 1, 1, true))
                             .as("known resources are still served")
                             .hasExactlyElementsOfTypes(Grant.class);
                 });
     }
 
     @Test
-    void whatItKnowsFitsIntoMessagesHoweverLongTheNamesAre() throws MalformedMessageException {
+    void stateWithLongNamesIsSplitAcrossMessages() throws MalformedMessageException {
         Set<Resource> granted = new HashSet<>();
         String owner = "界".repeat(ProcessId.LONGEST_NODE_ID);
         for (int i = 0; i < 100; i++) {
             Resource resource = Resource.of("%03d".formatted(i), "界".repeat(Resource.LONGEST - 3));
-            assertThat(a.asks(owner, resource, i, i + 1, false)).hasExactlyElementsOfTypes(Grant.class);
+            assertThat(a.request(owner, resource, i, i + 1, false)).hasExactlyElementsOfTypes(Grant.class);
             granted.add(resource);
         }
         ProcessId self = new ProcessId("a", 1);
-        Set<Resource> told = new HashSet<>();
-        List<PeerMessage> parts = a.isReadBy("b");
+        Set<Resource> reported = new HashSet<>();
+        List<PeerMessage> parts = a.readState("b");
         for (PeerMessage part : parts) {
             Envelope sent = new Envelope(self, "b", 1, 0, part);
             Envelope arrived = PeerWire.decode(self, "b", PeerWire.encode(sent));
             assertThat(arrived).isEqualTo(sent);
-            ((State) part).leases().forEach(lease -> told.add(lease.resource()));
+            ((State) part).leases().forEach(lease -> reported.add(lease.resource()));
         }
         assertThat(parts).hasSizeGreaterThan(1).allMatch(part -> ((State) part).parts() == parts.size());
         assertThat(parts.stream().map(part -> ((State) part).part())).doesNotHaveDuplicates();
-        assertThat(told).isEqualTo(granted);
+        assertThat(reported).isEqualTo(granted);
     }
 
     private VoterRecord record() {

@@ -18,27 +18,27 @@ final class WalkSearch {
      * A violation found by a walk.
      *
      * @param seed the seed of the walk
-     * @param what the violated invariant
+     * @param message the violated invariant
      */
-    record Found(long seed, String what) {
+    record Violation(long seed, String message) {
 
         /** Reruns the walk to get its trace, and appends a test that fails until the rules are fixed. */
-        String inWords(PeerWalkSetting setting) {
+        String describe(PeerWalkSetting setting) {
             PeerWalk walk = new PeerWalk(seed, setting, new TreeMap<>(), true);
             violation(walk, true);
-            return "Seed " + seed + " in " + setting + ": " + what + "\n" + walk.trace()
+            return "Seed " + seed + " in " + setting + ": " + message + "\n" + walk.trace()
                     + "\n@Test\nvoid seed" + seed + "IsSafe() {\n    assertThat(WalkSearch.search(" + seed + ", 1, "
                     + setting
                     + ", 1, new TreeMap<>())).isNull();\n}\n";
         }
     }
 
-    static @Nullable Found search(
+    static @Nullable Violation search(
             long first, long seeds, PeerWalkSetting setting, int healsOneIn, Map<String, Integer> counts) {
         for (long seed = first; seed < first + seeds; seed++) {
-            String what = violation(new PeerWalk(seed, setting, counts, false), seed % healsOneIn == 0);
-            if (what != null) {
-                return new Found(seed, what);
+            String message = violation(new PeerWalk(seed, setting, counts, false), seed % healsOneIn == 0);
+            if (message != null) {
+                return new Violation(seed, message);
             }
         }
         return null;

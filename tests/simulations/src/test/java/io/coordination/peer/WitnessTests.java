@@ -25,21 +25,21 @@ class WitnessTests {
     private static final PeerWalkSetting READING = PeerWalkSetting.READING.withLeaseTicks(30);
     private static final PeerWalkSetting FRESH = PeerWalkSetting.FRESH.withLeaseTicks(30);
 
-    private static final PeerWalkSetting CHANGING = READING.with(PeerWalkSetting.Also.ROLLOUTS);
-    private static final PeerWalkSetting APART = WAITING.withLeaseTicks(3)
-            .with(PeerWalkSetting.Also.DATA_DIRECTORIES)
+    private static final PeerWalkSetting CHANGING = READING.with(PeerWalkSetting.Feature.ROLLOUTS);
+    private static final PeerWalkSetting SKEWED_CLOCKS = WAITING.withLeaseTicks(3)
+            .with(PeerWalkSetting.Feature.DATA_DIRECTORIES)
             .withStrayTicks(20);
 
     // ---- voters
 
     @Test
-    void aDoubledYieldTakesAGrantThatCounts() {
+    void duplicateYieldRevokesCountedGrant() {
         twoHoldersWithout("V4 a yield matches the owner only", WAITING.withLeaseTicks(30), peers -> {
-            peers.allIn();
-            peers.want("q");
-            peers.pass(1);
-            peers.want("p");
-            peers.talk("p", "b");
+            peers.recoverAllVoters();
+            peers.acquire("q");
+            peers.advance(1);
+            peers.acquire("p");
+            peers.exchange("p", "b");
             peers.deliver("q", "b", Ask.class);
             peers.deliver("b", "p", Wanted.class);
             peers.deliverAndKeep("p", "b", Ask.class);
@@ -48,107 +48,107 @@ class WitnessTests {
             peers.deliver("b", "p", Stale.class);
             peers.deliverNewest("p", "b");
             peers.deliver("b", "p", Grant.class);
-            peers.talk("p", "a");
+            peers.exchange("p", "a");
             peers.lose("q", "c");
-            peers.want("q");
-            peers.talk("q", "c");
-            peers.talk("q", "b");
+            peers.acquire("q");
+            peers.exchange("q", "c");
+            peers.exchange("q", "b");
             peers.deliver("p", "b", Ask.class);
-            peers.pass(3);
+            peers.advance(3);
             peers.tick("b");
-            peers.talk("q", "b");
-            peers.talk("q", "c");
+            peers.exchange("q", "b");
+            peers.exchange("q", "c");
         });
     }
 
     @Test
-    void anOldAskLowersTheEchoSoThatAYieldFromBeforeTakesAGrantThatCounts() {
+    void oldAskLetsStaleYieldRevokeCountedGrant() {
         twoHoldersWithout("V4 an older ASK lowers the echo", WAITING.withLeaseTicks(30), peers -> {
-            peers.allIn();
-            peers.want("q");
-            peers.pass(1);
-            peers.want("p");
+            peers.recoverAllVoters();
+            peers.acquire("q");
+            peers.advance(1);
+            peers.acquire("p");
             peers.deliverAndKeep("p", "b", Ask.class);
             peers.deliver("b", "p", Grant.class);
             peers.deliver("q", "b", Ask.class);
             peers.deliver("b", "p", Wanted.class);
-            peers.pass(3);
+            peers.advance(3);
             peers.tick("p");
             peers.deliverNewest("p", "b");
             peers.deliver("b", "p", Grant.class);
-            peers.talk("p", "a");
+            peers.exchange("p", "a");
             peers.deliver("p", "b", Ask.class);
             peers.deliver("p", "b", Ask.class);
-            peers.talk("q", "b");
-            peers.talk("q", "c");
-            peers.talk("q", "b");
-            peers.talk("q", "c");
+            peers.exchange("q", "b");
+            peers.exchange("q", "c");
+            peers.exchange("q", "b");
+            peers.exchange("q", "c");
         });
     }
 
     @Test
-    void aLateGrantFromBeforeAYieldCounts() {
+    void lateGrantFromBeforeYieldIsCounted() {
         twoHoldersWithout("R3 grants from before its yield count", WAITING.withLeaseTicks(30), peers -> {
-            peers.allIn();
-            peers.want("q");
-            peers.pass(1);
-            peers.want("p");
+            peers.recoverAllVoters();
+            peers.acquire("q");
+            peers.advance(1);
+            peers.acquire("p");
             peers.deliver("p", "b", Ask.class);
             peers.deliver("q", "b", Ask.class);
             peers.deliver("b", "p", Wanted.class);
             peers.deliver("p", "b", Ask.class);
-            peers.talk("q", "b");
-            peers.talk("q", "c");
-            peers.talk("q", "b");
-            peers.talk("q", "c");
+            peers.exchange("q", "b");
+            peers.exchange("q", "c");
+            peers.exchange("q", "b");
+            peers.exchange("q", "c");
             peers.deliver("b", "p", Grant.class);
-            peers.talk("p", "a");
+            peers.exchange("p", "a");
         });
     }
 
     @Test
-    void aLeaseLongerThanTheQuarantineOutlivesIt() {
+    void overlongLeaseOutlivesQuarantine() {
         twoHoldersWithout("V11 any length is granted", WAITING, peers -> {
-            peers.allIn();
-            peers.want("p", 6);
-            peers.talk("p", "a");
-            peers.talk("p", "b");
+            peers.recoverAllVoters();
+            peers.acquire("p", 6);
+            peers.exchange("p", "a");
+            peers.exchange("p", "b");
             restartByWaiting(peers, "a");
-            peers.want("q");
-            peers.talk("q", "a");
-            peers.talk("q", "c");
+            peers.acquire("q");
+            peers.exchange("q", "a");
+            peers.exchange("q", "c");
         });
     }
 
     @Test
-    void aFloorIsForgottenWithItsRecord() {
-        tokenFallsWithout("V12 floors are forgotten with their records", WAITING.withClockTicks(20), peers -> {
-            peers.ahead("p", 20);
-            peers.allIn();
-            peers.want("p");
-            peers.talk("p", "a");
-            peers.talk("p", "b");
+    void floorIsLostWithItsRecord() {
+        tokenDecreasesWithout("V12 floors are forgotten with their records", WAITING.withClockTicks(20), peers -> {
+            peers.setClockAhead("p", 20);
+            peers.recoverAllVoters();
+            peers.acquire("p");
+            peers.exchange("p", "a");
+            peers.exchange("p", "b");
             peers.release("p");
-            peers.talk("p", "a");
-            peers.talk("p", "b");
+            peers.exchange("p", "a");
+            peers.exchange("p", "b");
             for (int i = 0; i < 3; i++) {
-                peers.pass(5);
+                peers.advance(5);
                 peers.tick("a");
                 peers.tick("b");
             }
             peers.loseAll();
-            peers.want("q");
-            peers.talk("q", "a");
-            peers.talk("q", "b");
+            peers.acquire("q");
+            peers.exchange("q", "a");
+            peers.exchange("q", "b");
         });
     }
 
     @Test
-    void anAskThatOvertakesItsFreeGoesBeforeAnEarlierWaiter() {
+    void askOvertakingItsFreeJumpsTheQueue() {
         servesWithout("V6 an owner keeps what it gave back", WAITING.withLeaseTicks(30), "p", peers -> {
             heldWhileQWaits(peers);
             peers.release("p");
-            peers.want("p");
+            peers.acquire("p");
             for (String voter : new String[] {"a", "b"}) {
                 peers.deliverNewest("p", voter);
                 peers.deliver(voter, "p", Grant.class);
@@ -157,37 +157,37 @@ class WitnessTests {
     }
 
     @Test
-    void aNamedSuccessorGoesBeforeAnEarlierWaiter() {
+    void namedSuccessorPrecedesEarlierWaiter() {
         servesWithout("V10 a named successor is passed over", WAITING.withLeaseTicks(30), "q", peers -> {
             heldWhileQWaits(peers);
-            askEveryone(peers, "c", "a", "b", "c");
+            requestFrom(peers, "c", "a", "b", "c");
             peers.release("p", "c");
             for (String voter : new String[] {"a", "b", "c"}) {
-                peers.talk("p", voter);
-                peers.talk("q", voter);
-                peers.talk("c", voter);
+                peers.exchange("p", voter);
+                peers.exchange("q", voter);
+                peers.exchange("c", voter);
             }
         });
     }
 
     @Test
-    void aBaseIsGrantedThatTheNextProcessOfTheVoterDoesNotKnow() {
-        tokenFallsWithout("V13 bases above what is stored are granted", APART, peers -> {
-            peers.ahead("p", 20);
-            peers.allIn();
-            peers.want("p");
+    void grantedBaseIsUnknownAfterRestart() {
+        tokenDecreasesWithout("V13 bases above what is stored are granted", SKEWED_CLOCKS, peers -> {
+            peers.setClockAhead("p", 20);
+            peers.recoverAllVoters();
+            peers.acquire("p");
             peers.deliver("p", "a", Ask.class);
             peers.deliver("p", "b", Ask.class);
             peers.deliver("a", "p", Grant.class);
             peers.deliver("b", "p", Grant.class);
             peers.release("p");
-            peers.talk("p", "a");
+            peers.exchange("p", "a");
             restartByWaiting(peers, "a");
             peers.loseAll();
-            peers.want("q");
+            peers.acquire("q");
             for (String voter : new String[] {"a", "c"}) {
                 peers.deliver("q", voter, Ask.class);
-                peers.talk("q", voter);
+                peers.exchange("q", voter);
             }
         });
     }
@@ -195,168 +195,168 @@ class WitnessTests {
     // ---- requesters
 
     @Test
-    void grantsOfDifferentBasesAreCountedTogether() {
-        tokenFallsWithout("R1 bases are mixed", WAITING.withLeaseTicks(30), peers -> {
-            peers.allIn();
+    void grantsWithDifferentBasesAreCountedTogether() {
+        tokenDecreasesWithout("R1 bases are mixed", WAITING.withLeaseTicks(30), peers -> {
+            peers.recoverAllVoters();
             // Raise a's floor above the first base that p will use.
-            peers.ahead("q", 2);
-            peers.want("q");
-            peers.talk("q", "a");
+            peers.setClockAhead("q", 2);
+            peers.acquire("q");
+            peers.exchange("q", "a");
             peers.release("q");
-            peers.talk("q", "a");
+            peers.exchange("q", "a");
             peers.loseAll();
-            peers.want("p");
-            peers.talk("p", "b");
+            peers.acquire("p");
+            peers.exchange("p", "b");
             peers.deliver("p", "a", Ask.class);
             peers.deliver("a", "p", Stale.class);
             peers.lose("p", "b");
-            peers.talk("p", "a");
+            peers.exchange("p", "a");
             peers.release("p");
-            peers.talk("p", "a");
-            peers.talk("p", "b");
+            peers.exchange("p", "a");
+            peers.exchange("p", "b");
             peers.loseAll();
-            peers.ahead("q", 1);
+            peers.setClockAhead("q", 1);
             peers.restart("q");
-            peers.want("q");
-            peers.talk("q", "b");
-            peers.talk("q", "c");
+            peers.acquire("q");
+            peers.exchange("q", "b");
+            peers.exchange("q", "c");
         });
     }
 
     // ---- restarts
 
     @Test
-    void aVoterComesBackATickTooEarly() {
+    void voterRecoversOneTickTooEarly() {
         twoHoldersWithout("S5 a tick less of quarantine", WAITING, peers -> {
-            peers.allIn();
-            peers.want("p");
-            peers.talk("p", "a");
-            peers.talk("p", "b");
+            peers.recoverAllVoters();
+            peers.acquire("p");
+            peers.exchange("p", "a");
+            peers.exchange("p", "b");
             peers.restart("a");
-            peers.pass(2);
+            peers.advance(2);
             peers.tick("a");
-            peers.want("q");
-            peers.talk("q", "a");
-            peers.talk("q", "c");
+            peers.acquire("q");
+            peers.exchange("q", "a");
+            peers.exchange("q", "c");
         });
     }
 
     @Test
-    void aVoterThatWaitedHasAFloorBelowWhatItGranted() {
-        tokenFallsWithout("S7 the floor is not the wall clock", WAITING.withClockTicks(6), peers -> {
-            peers.ahead("p", 6);
-            peers.allIn();
-            peers.want("p");
-            peers.talk("p", "a");
-            peers.talk("p", "b");
+    void floorAfterWaitingIsBelowEarlierGrant() {
+        tokenDecreasesWithout("S7 the floor is not the wall clock", WAITING.withClockTicks(6), peers -> {
+            peers.setClockAhead("p", 6);
+            peers.recoverAllVoters();
+            peers.acquire("p");
+            peers.exchange("p", "a");
+            peers.exchange("p", "b");
             peers.restart("a");
             peers.loseAll();
-            peers.pass(5);
+            peers.advance(5);
             // The base is chosen before the voter has recovered, and arrives afterwards.
-            peers.want("q");
-            peers.pass(2);
+            peers.acquire("q");
+            peers.advance(2);
             peers.tick("a");
             peers.deliver("q", "a", Ask.class);
             peers.deliver("q", "c", Ask.class);
-            peers.talk("q", "a");
-            peers.talk("q", "c");
+            peers.exchange("q", "a");
+            peers.exchange("q", "c");
         });
     }
 
     @Test
-    void aVoterWaitsForItsLeasesButNotForTheClocks() {
-        tokenFallsWithout(
+    void quarantineIgnoresClockDifference() {
+        tokenDecreasesWithout(
                 "S7 less than the difference of clocks",
                 WAITING.withLeaseTicks(2).withClockTicks(9),
                 peers -> {
-                    peers.ahead("p", 9);
-                    fastTenureThenSlowOne(peers, 3);
+                    peers.setClockAhead("p", 9);
+                    fastClockHolderThenSlowClockHolder(peers, 3);
                 });
     }
 
-    private static void fastTenureThenSlowOne(PeerScript peers, int quarantine) {
-        peers.allIn();
-        peers.want("p");
-        peers.talk("p", "a");
-        peers.talk("p", "b");
+    private static void fastClockHolderThenSlowClockHolder(PeerScript peers, int quarantine) {
+        peers.recoverAllVoters();
+        peers.acquire("p");
+        peers.exchange("p", "a");
+        peers.exchange("p", "b");
         peers.restart("a");
-        peers.pass(quarantine);
+        peers.advance(quarantine);
         peers.tick("a");
         peers.loseAll();
-        peers.want("q");
-        peers.talk("q", "a");
-        peers.talk("q", "c");
+        peers.acquire("q");
+        peers.exchange("q", "a");
+        peers.exchange("q", "c");
     }
 
     @Test
-    void aVoterReadsTooFew() {
+    void voterReadsFromTooFewOthers() {
         twoHoldersWithout("S3 one answer less", READING, peers -> {
             heldByAAndB(peers);
             peers.restart("a");
-            peers.talk("a", "c");
-            askEveryone(peers, "q", "a", "c");
+            peers.exchange("a", "c");
+            requestFrom(peers, "q", "a", "c");
         });
     }
 
     @Test
-    void aVoterForgetsTheLeasesItReads() {
+    void voterDiscardsLeasesItReads() {
         twoHoldersWithout("S4 leases are not adopted", READING, peers -> {
             heldByAAndB(peers);
             peers.restart("a");
-            peers.talk("a", "b");
-            peers.talk("a", "c");
-            askEveryone(peers, "q", "a", "c");
+            peers.exchange("a", "b");
+            peers.exchange("a", "c");
+            requestFrom(peers, "q", "a", "c");
         });
     }
 
     @Test
-    void aVoterForgetsTheFloorsItReads() {
-        tokenFallsWithout("S4 floors are not adopted", READING.withClockTicks(9), peers -> {
-            peers.ahead("p", 9);
+    void voterDiscardsFloorsItReads() {
+        tokenDecreasesWithout("S4 floors are not adopted", READING.withClockTicks(9), peers -> {
+            peers.setClockAhead("p", 9);
             heldByAAndB(peers);
             peers.release("p");
-            peers.talk("p", "a");
-            peers.talk("p", "b");
+            peers.exchange("p", "a");
+            peers.exchange("p", "b");
             peers.restart("a");
-            peers.talk("a", "b");
-            peers.talk("a", "c");
-            askEveryone(peers, "q", "a", "c");
+            peers.exchange("a", "b");
+            peers.exchange("a", "c");
+            requestFrom(peers, "q", "a", "c");
         });
     }
 
     @Test
-    void ofTwoOwnersThatAreReadOneIsBelieved() {
+    void oneOfTwoConflictingOwnersIsAdopted() {
         twoHoldersWithout("S4 one of two differing owners is adopted", READING, peers -> {
-            peers.allIn();
-            peers.want("q");
-            peers.talk("q", "a");
-            peers.talk("q", "c");
-            peers.want("p");
-            peers.talk("p", "b");
+            peers.recoverAllVoters();
+            peers.acquire("q");
+            peers.exchange("q", "a");
+            peers.exchange("q", "c");
+            peers.acquire("p");
+            peers.exchange("p", "b");
             peers.restart("a");
-            peers.talk("a", "b");
-            peers.talk("a", "c");
-            peers.pass(3);
+            peers.exchange("a", "b");
+            peers.exchange("a", "c");
+            peers.advance(3);
             peers.tick("p");
-            peers.talk("p", "a");
-            peers.talk("p", "b");
-            peers.talk("p", "a");
-            peers.talk("p", "b");
+            peers.exchange("p", "a");
+            peers.exchange("p", "b");
+            peers.exchange("p", "a");
+            peers.exchange("p", "b");
         });
     }
 
     @Test
-    void aGrantOfALostVoterIsCountedBecauseNobodyTells() {
+    void grantOfRestartedVoterIsStillCounted() {
         Consumer<PeerScript> script = peers -> {
-            peers.allIn();
-            peers.want("p");
+            peers.recoverAllVoters();
+            peers.acquire("p");
             peers.deliver("p", "a", Ask.class);
             peers.restart("a");
-            peers.talk("a", "b");
-            peers.talk("a", "c");
-            askEveryone(peers, "q", "a", "c");
+            peers.exchange("a", "b");
+            peers.exchange("a", "c");
+            requestFrom(peers, "q", "a", "c");
             peers.deliver("a", "p", Grant.class);
-            peers.talk("p", "b");
+            peers.exchange("p", "b");
         };
         twoHoldersWithout("GRANT without the incarnations it knows", READING, script);
         twoHoldersWithout("S2 the incarnation of the reader is not noted", READING, script);
@@ -368,214 +368,214 @@ class WitnessTests {
             heldByAAndB(peers);
             peers.restart("a");
             peers.restart("b");
-            peers.talk("a", "b");
-            peers.talk("a", "c");
-            askEveryone(peers, "q", "a", "c");
+            peers.exchange("a", "b");
+            peers.exchange("a", "c");
+            requestFrom(peers, "q", "a", "c");
         });
     }
 
     @Test
-    void anAnswerOfAProcessThatWasReplacedCounts() {
+    void responseOfReplacedProcessIsCounted() {
         twoHoldersWithout("S3 answers are not checked against each other", READING.withVoters(5), peers -> {
             lostGrantOfB(peers);
-            peers.talk("b", "a");
+            peers.exchange("b", "a");
             peers.restart("a");
-            peers.talk("a", "c");
-            peers.talk("a", "d");
-            peers.talk("a", "e");
-            peers.talk("b", "d");
-            peers.talk("b", "e");
+            peers.exchange("a", "c");
+            peers.exchange("a", "d");
+            peers.exchange("a", "e");
+            peers.exchange("b", "d");
+            peers.exchange("b", "e");
             lostGrantOfBCountsWithAAndC(peers);
         });
     }
 
     @Test
-    void whatOthersKnowOfIncarnationsIsNotAdopted() {
+    void reportedIncarnationsAreNotAdopted() {
         twoHoldersWithout("S4 incarnations are not adopted", READING.withVoters(5), peers -> {
             lostGrantOfB(peers);
-            peers.talk("b", "a");
-            peers.talk("b", "d");
-            peers.talk("b", "e");
+            peers.exchange("b", "a");
+            peers.exchange("b", "d");
+            peers.exchange("b", "e");
             peers.restart("a");
-            peers.talk("a", "c");
-            peers.talk("a", "d");
-            peers.talk("a", "e");
+            peers.exchange("a", "c");
+            peers.exchange("a", "d");
+            peers.exchange("a", "e");
             lostGrantOfBCountsWithAAndC(peers);
         });
     }
 
     private static void lostGrantOfB(PeerScript peers) {
-        peers.allIn();
-        peers.want("p");
+        peers.recoverAllVoters();
+        peers.acquire("p");
         peers.deliver("p", "b", Ask.class);
         peers.restart("b");
     }
 
     private static void lostGrantOfBCountsWithAAndC(PeerScript peers) {
-        askEveryone(peers, "q", "b", "d", "e");
+        requestFrom(peers, "q", "b", "d", "e");
         peers.deliver("b", "p", Grant.class);
-        peers.talk("p", "a");
-        peers.talk("p", "c");
+        peers.exchange("p", "a");
+        peers.exchange("p", "c");
     }
 
     // ---- changes to the list of voters
 
     @Test
-    void aVoterReadsFromThoseWhoDoNotKnowWhatItGrantedUnderTheListBefore() {
+    void voterReadsFromNewListAndMissesEarlierGrant() {
         twoHoldersWithout("C2 a changed list is read from", CHANGING, peers -> {
-            heldUnderTheListBefore(peers);
+            heldUnderPreviousList(peers);
             peers.rollOut("c", "a", "b", "c", "d");
-            peers.talk("c", "a");
-            peers.talk("c", "d");
-            askEveryone(peers, "q", "a", "c", "d");
+            peers.exchange("c", "a");
+            peers.exchange("c", "d");
+            requestFrom(peers, "q", "a", "c", "d");
         });
     }
 
     /** This requirement of a rollout is a setting, not a rule that could be weakened. */
     @Test
-    void theListBeforeIsTakenOutOfTheSettingsTooSoon() {
-        for (Recovery.Way way : List.of(Recovery.Way.WAIT, Recovery.Way.READ_OR_WAIT)) {
+    void previousVotersAreRemovedTooSoon() {
+        for (Recovery.Mode mode : List.of(Recovery.Mode.WAIT, Recovery.Mode.READ_OR_WAIT)) {
             PeerScript peers = new PeerScript(CHANGING);
-            heldUnderTheListBefore(peers);
+            heldUnderPreviousList(peers);
             peers.rollOut("b", "a", "b", "c", "d");
             peers.rollOut("c", "a", "b", "c", "d");
             // All instances now have the new list, but b and c have not recovered yet.
-            peers.restart("c", way);
-            peers.talk("c", "a");
-            peers.talk("c", "d");
-            askEveryone(peers, "q", "a", "c", "d");
-            assertThat(peers.holders()).isEqualTo(way == Recovery.Way.WAIT ? List.of("p") : List.of("p", "q"));
+            peers.restart("c", mode);
+            peers.exchange("c", "a");
+            peers.exchange("c", "d");
+            requestFrom(peers, "q", "a", "c", "d");
+            assertThat(peers.holders()).isEqualTo(mode == Recovery.Mode.WAIT ? List.of("p") : List.of("p", "q"));
         }
     }
 
     @Test
-    void aVoterGrantsToOneWhoKnowsAnotherList() {
+    void voterGrantsToRequesterWithDifferentList() {
         twoHoldersWithout("I3 groups that differ talk to each other", CHANGING, peers -> {
-            peers.allIn();
+            peers.recoverAllVoters();
             peers.rollOut("d", "a", "c", "d");
             peers.rollOut("q", "a", "c", "d");
-            peers.pass(31);
+            peers.advance(31);
             peers.tick("d");
-            askEveryone(peers, "p", "a", "b");
-            askEveryone(peers, "q", "c", "d");
+            requestFrom(peers, "p", "a", "b");
+            requestFrom(peers, "q", "c", "d");
         });
     }
 
     /** p holds the lease with the votes of b and c, while a, d and q have the new list. */
-    private static void heldUnderTheListBefore(PeerScript peers) {
-        peers.allIn();
+    private static void heldUnderPreviousList(PeerScript peers) {
+        peers.recoverAllVoters();
         for (String rolledOut : new String[] {"a", "d", "q"}) {
             peers.rollOut(rolledOut, "a", "b", "c", "d");
         }
-        peers.pass(31);
+        peers.advance(31);
         peers.tick("a");
         peers.tick("d");
         peers.loseAll();
-        askEveryone(peers, "p", "b", "c");
+        requestFrom(peers, "p", "b", "c");
         assertThat(peers.holders()).containsExactly("p");
     }
 
     // ---- cold starts
 
     @Test
-    void aWorkerHoldsThroughAColdStart() {
+    void workerHoldsLeaseThroughColdStart() {
         twoHoldersWithout("S6 with workers that may hold", FRESH.withWorkers(2), peers -> {
             heldByAAndB(peers);
             coldStart(peers, "a", "b", "c");
-            askEveryone(peers, "q", "a", "b");
+            requestFrom(peers, "q", "a", "b");
         });
     }
 
     @Test
-    void aMajorityVouchesForAColdStart() {
+    void majorityAloneConfirmsColdStart() {
         twoHoldersWithout("S6 a majority instead of all", FRESH, peers -> {
-            peers.allIn();
-            askEveryone(peers, "a", "b", "c");
+            peers.recoverAllVoters();
+            requestFrom(peers, "a", "b", "c");
             coldStart(peers, "b", "c");
-            askEveryone(peers, "b", "b", "c");
+            requestFrom(peers, "b", "b", "c");
         });
     }
 
     @Test
-    void aVoterThatCameInByAnEarlierColdStartAgreesToAnother() {
+    void voterFromEarlierColdStartConfirmsAnother() {
         twoHoldersWithout("S6 the vector is not compared", FRESH, peers -> {
             coldStart(peers, "a", "b", "c");
-            askEveryone(peers, "a", "b", "c");
+            requestFrom(peers, "a", "b", "c");
             peers.restart("b");
             peers.restart("c");
-            peers.pass(4);
-            for (String one : new String[] {"b", "c"}) {
-                peers.tick(one);
+            peers.advance(4);
+            for (String first : new String[] {"b", "c"}) {
+                peers.tick(first);
             }
-            peers.talk("b", "c");
-            peers.talk("a", "b");
-            peers.talk("a", "c");
-            askEveryone(peers, "b", "b", "c");
+            peers.exchange("b", "c");
+            peers.exchange("a", "b");
+            peers.exchange("a", "c");
+            requestFrom(peers, "b", "b", "c");
         });
     }
 
     @Test
-    void aProcessHoldsWhileItsOwnVoterRecovers() {
+    void processHoldsLeaseWhileItsVoterRecovers() {
         twoHoldersWithout("R10 a process asks while its own voter recovers", FRESH, peers -> {
             peers.loseAll();
             coldStartOf(peers, "b", "c", "a");
-            askEveryone(peers, "a", "b", "c");
+            requestFrom(peers, "a", "b", "c");
             peers.restart("b");
             peers.restart("c");
-            peers.pass(4);
+            peers.advance(4);
             peers.tick("a");
             peers.tick("b");
             peers.tick("c");
-            peers.talk("b", "c");
-            peers.talk("a", "b");
-            peers.talk("a", "c");
-            askEveryone(peers, "b", "b", "c");
+            peers.exchange("b", "c");
+            peers.exchange("a", "b");
+            peers.exchange("a", "c");
+            requestFrom(peers, "b", "b", "c");
         });
     }
 
     @Test
-    void aColdStartDoesNotWaitForTheClocks() {
-        tokenFallsWithout("S6 without the wait for clocks", FRESH, peers -> {
-            peers.ahead("a", 3);
-            peers.allIn();
-            askEveryone(peers, "a", "a", "b", "c");
+    void coldStartIgnoresClockDifference() {
+        tokenDecreasesWithout("S6 without the wait for clocks", FRESH, peers -> {
+            peers.setClockAhead("a", 3);
+            peers.recoverAllVoters();
+            requestFrom(peers, "a", "a", "b", "c");
             coldStart(peers, 1, "a", "b", "c");
-            askEveryone(peers, "b", "b", "c");
+            requestFrom(peers, "b", "b", "c");
         });
     }
 
     // ---- helpers
 
     private static void heldByAAndB(PeerScript peers) {
-        peers.allIn();
-        peers.want("p");
-        peers.talk("p", "a");
-        peers.talk("p", "b");
+        peers.recoverAllVoters();
+        peers.acquire("p");
+        peers.exchange("p", "a");
+        peers.exchange("p", "b");
         assertThat(peers.holders()).containsExactly("p");
         peers.lose("p", "c");
     }
 
     /** p holds the lease with all votes, while q waits. */
     private static void heldWhileQWaits(PeerScript peers) {
-        peers.allIn();
-        askEveryone(peers, "p", "a", "b", "c");
-        peers.pass(1);
-        askEveryone(peers, "q", "a", "b", "c");
-        peers.pass(1);
+        peers.recoverAllVoters();
+        requestFrom(peers, "p", "a", "b", "c");
+        peers.advance(1);
+        requestFrom(peers, "q", "a", "b", "c");
+        peers.advance(1);
     }
 
-    private static void askEveryone(PeerScript peers, String who, String... voters) {
-        peers.want(who);
+    private static void requestFrom(PeerScript peers, String requester, String... voters) {
+        peers.acquire(requester);
         for (int round = 0; round < 2; round++) {
             for (String voter : voters) {
-                peers.talk(who, voter);
+                peers.exchange(requester, voter);
             }
         }
     }
 
     private static void restartByWaiting(PeerScript peers, String voter) {
         peers.restart(voter);
-        peers.pass(4);
+        peers.advance(4);
         peers.tick(voter);
     }
 
@@ -587,24 +587,24 @@ class WitnessTests {
         for (String voter : voters) {
             peers.restart(voter);
         }
-        peers.pass(ticks);
+        peers.advance(ticks);
         for (String voter : voters) {
             peers.tick(voter);
         }
-        for (String one : voters) {
-            for (String other : voters) {
-                peers.talk(one, other);
+        for (String first : voters) {
+            for (String second : voters) {
+                peers.exchange(first, second);
             }
         }
     }
 
     /** Two voters recover, and their messages to the third are lost. */
-    private static void coldStartOf(PeerScript peers, String one, String other, String third) {
-        peers.pass(4);
-        peers.tick(one);
-        peers.tick(other);
-        peers.talk(one, other);
-        for (String voter : new String[] {one, other}) {
+    private static void coldStartOf(PeerScript peers, String first, String second, String third) {
+        peers.advance(4);
+        peers.tick(first);
+        peers.tick(second);
+        peers.exchange(first, second);
+        for (String voter : new String[] {first, second}) {
             peers.deliver(voter, third, Read.class);
             peers.deliver(third, voter, State.class);
             peers.lose(third, voter);
@@ -613,20 +613,20 @@ class WitnessTests {
     }
 
     private static void twoHoldersWithout(String rule, PeerWalkSetting setting, Consumer<PeerScript> script) {
-        shows(rule, setting, script, peers -> peers.holders().size() > 1);
+        assertViolatedOnlyWithout(rule, setting, script, peers -> peers.holders().size() > 1);
     }
 
     /** Asserts that the given instance is served if, and only if, the rule is removed. */
     private static void servesWithout(
             String rule, PeerWalkSetting setting, String served, Consumer<PeerScript> script) {
-        shows(rule, setting, script, peers -> peers.holders().equals(List.of(served)));
+        assertViolatedOnlyWithout(rule, setting, script, peers -> peers.holders().equals(List.of(served)));
     }
 
-    private static void tokenFallsWithout(String rule, PeerWalkSetting setting, Consumer<PeerScript> script) {
-        shows(rule, setting, script, PeerScript::hasTokenFallen);
+    private static void tokenDecreasesWithout(String rule, PeerWalkSetting setting, Consumer<PeerScript> script) {
+        assertViolatedOnlyWithout(rule, setting, script, PeerScript::hasTokenDecreased);
     }
 
-    private static void shows(
+    private static void assertViolatedOnlyWithout(
             String rule, PeerWalkSetting setting, Consumer<PeerScript> script, Function<PeerScript, Boolean> violated) {
         boolean isViolated = Mutations.named(rule).mutant().run(() -> {
             PeerScript without = new PeerScript(setting);
@@ -637,9 +637,9 @@ class WitnessTests {
         PeerScript shipped = new PeerScript(setting);
         try {
             script.accept(shipped);
-        } catch (AssertionError differently) {
+        } catch (AssertionError scriptDiverged) {
             // With the rule in place, a message that the script expects is never sent, so the violation cannot occur.
-            assertThat(differently).hasMessageStartingWith("no ");
+            assertThat(scriptDiverged).hasMessageStartingWith("no ");
         }
         assertThat(violated.apply(shipped)).as("with %s", rule).isFalse();
     }

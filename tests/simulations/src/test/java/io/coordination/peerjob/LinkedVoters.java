@@ -36,7 +36,7 @@ final class LinkedVoters {
 
     final VirtualTime time = new VirtualTime();
     final InMemoryNetwork network = new InMemoryNetwork(time, time, Duration.ofMillis(1), 100_000_000);
-    final Map<String, Duration> clockLeads = new HashMap<>();
+    final Map<String, Duration> clockOffsets = new HashMap<>();
     final Set<String> unableToLock = new HashSet<>();
 
     private final Map<String, PeerChannel> channels = new HashMap<>();
@@ -72,8 +72,8 @@ final class LinkedVoters {
     }
 
     private TimeSource clock(String node) {
-        long lead = clockLeads.getOrDefault(node, Duration.ZERO).toNanos() / 1_000;
-        return () -> new Moment(time.nanos(), time.micros() + lead);
+        long offsetMicros = clockOffsets.getOrDefault(node, Duration.ZERO).toNanos() / 1_000;
+        return () -> new Moment(time.nanos(), time.micros() + offsetMicros);
     }
 
     void stop(String... nodes) {

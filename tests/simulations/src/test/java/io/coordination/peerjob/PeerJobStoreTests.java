@@ -31,7 +31,7 @@ class PeerJobStoreTests {
     private final LinkedVoters cluster = new LinkedVoters();
 
     @Test
-    void aWorkerAndTheVotersShareRowsAndHistories() {
+    void workerAndVotersShareRowsAndHistories() {
         cluster.start("a", "b", "c", "worker");
 
         assertThat(cluster.histories("a", List.of("job"))).isEmpty();
@@ -47,7 +47,7 @@ class PeerJobStoreTests {
     }
 
     @Test
-    void oneOfTwentyWritersWinsEachOf500JobsAndNoneFails() {
+    void exactlyOneOfManyWritersWinsEachJob() {
         List<String> nodes = Stream.concat(
                         LinkedVoters.VOTERS.stream(), IntStream.range(0, 17).mapToObj(i -> "worker-" + i))
                 .toList();
@@ -69,7 +69,7 @@ class PeerJobStoreTests {
     }
 
     @Test
-    void fullHistoriesOf1000JobsSurviveARollingRestartOfVotersWithoutJobs() {
+    void fullHistoriesSurviveARollingRestartOfVoters() {
         cluster.start("a", "b", "c", "worker");
         String history = "h".repeat(JobStore.HISTORY_LENGTH);
         List<Change> changes = names(1_000).stream()
@@ -88,7 +88,7 @@ class PeerJobStoreTests {
     }
 
     @Test
-    void aMinorityFailsAndNamesTheVotersThatItReaches() {
+    void minorityFailsAndNamesTheReachableVoters() {
         cluster.start("a", "b", "c");
         write("a", 0);
         cluster.network.unplug("a");
@@ -103,7 +103,7 @@ class PeerJobStoreTests {
     }
 
     @Test
-    void aVoterThatRestartsWhileAnotherIsDownWaitsForTheGrant() {
+    void restartedVoterWaitsForTheGrantIfAnotherIsDown() {
         cluster.start("a", "b", "c");
         write("a", 0);
         cluster.stop("b", "c");
@@ -116,7 +116,7 @@ class PeerJobStoreTests {
     }
 
     @Test
-    void twoVotersThatRestartTogetherCopyFromTheThirdAtOnce() {
+    void twoRestartedVotersRecoverFromTheThirdImmediately() {
         cluster.start("a", "b", "c");
         write("a", 0);
         cluster.stop("b", "c");
@@ -127,7 +127,7 @@ class PeerJobStoreTests {
     }
 
     @Test
-    void anInstanceThatCannotTakeLocksClaimsNothing() {
+    void instanceThatCannotAcquireLocksClaimsNoJobs() {
         cluster.unableToLock.add("a");
         cluster.start("a", "b", "c");
 
@@ -136,7 +136,7 @@ class PeerJobStoreTests {
     }
 
     @Test
-    void jobsGoOnThroughAnUpdateFromVotersThatKeepNone() {
+    void jobsKeepRunningDuringAnUpdateOfOutdatedVoters() {
         cluster.startOutdated("b", "c");
         cluster.start("a");
         assertThat(write("a", 0)).isTrue();
@@ -155,7 +155,7 @@ class PeerJobStoreTests {
     }
 
     @Test
-    void aWorkerKeepsItsJobsWhileAllVotersAreOutdated() {
+    void workerKeepsItsJobsWhileAllVotersAreOutdated() {
         cluster.startOutdated("a", "b", "c");
         cluster.start("worker");
 
@@ -179,7 +179,7 @@ class PeerJobStoreTests {
 
     @Test
     void allInstancesFollowTheMedianClockOfTheVoters() {
-        cluster.clockLeads.putAll(
+        cluster.clockOffsets.putAll(
                 Map.of("a", Duration.ofMinutes(-3), "c", Duration.ofMinutes(4), "worker", Duration.ofMinutes(2)));
         cluster.start("a", "b", "c", "worker");
         Instant expected = Instant.EPOCH.plusNanos(1_000 * cluster.time.micros());
@@ -191,10 +191,10 @@ class PeerJobStoreTests {
     }
 
     @Test
-    void theLongestJobIsStoredAndALongerOneIsRefused() {
+    void maximumSizeJobIsStoredAndLargerOneIsRejected() {
         cluster.start("a", "b", "c");
-        String name = "€".repeat(JobWire.LONGEST_NAME);
-        Row row = new Row(1, "s".repeat(JobWire.LONGEST_STATE));
+        String name = "€".repeat(JobWire.MAX_NAME_LENGTH);
+        Row row = new Row(1, "s".repeat(JobWire.MAX_STATE_LENGTH));
         Change longest = new Change(name, 0, row, "h".repeat(JobStore.HISTORY_LENGTH));
 
         assertThat(cluster.replace("a", List.of(longest))).containsExactly(name);
@@ -206,7 +206,7 @@ class PeerJobStoreTests {
     }
 
     @Test
-    void aFullVoterRefusesFurtherJobsAndServesItsOwn() {
+    void fullVoterRejectsNewJobsButServesExistingOnes() {
         cluster.start("a", "b", "c");
         write("a", 0);
         List<Change> changes = names(Replica.MAXIMUM_JOBS - 1).stream()
@@ -220,7 +220,7 @@ class PeerJobStoreTests {
     }
 
     @Test
-    void aDamagedBodyIsRefusedOrIsTheOnlyEncodingOfAnother() throws MalformedMessageException {
+    void corruptedBodyIsRejectedOrRoundTripsExactly() throws MalformedMessageException {
         StoredJob job = StoredJob.absent("job").changedBy(new Change("job", 0, new Row(7, "state"), "run\n"), 99);
         Bundle bundle = new Bundle(Map.of("a", 5L, "b", 6L), List.of(new JobMessage(Kind.ACCEPT, 5, 1, List.of(job))));
         byte[] bytes = JobWire.write(bundle).get(0).bytes();

@@ -20,29 +20,29 @@ class ProposalTests {
      * seen the content.
      */
     @Test
-    void aCopiedContentDoesNotCountAsChosen() {
+    void copiedContentDoesNotCountAsChosen() {
         StoredJob onlyAtA = ABSENT.changedBy(change(0), 1);
         Proposal read = new Proposal("job", Kind.READ, null);
         read.begin();
 
-        answer(read, onlyAtA, onlyAtA.merge(ABSENT.withPromise(2)));
+        respond(read, onlyAtA, onlyAtA.merge(ABSENT.withPromise(2)));
 
         assertThat(read.result).withFailMessage("a read returned content that was not chosen").isNotDone();
     }
 
     @Test
-    void anInterruptedWriterFailsIfTooManyChangesHaveFollowed() {
+    void interruptedWriterFailsAfterTooManyLaterChanges() {
         Proposal write = new Proposal("job", Kind.READ, change(0));
         write.begin();
-        answer(write, ABSENT, ABSENT);
-        answer(write, ABSENT, ABSENT);
+        respond(write, ABSENT, ABSENT);
+        respond(write, ABSENT, ABSENT);
         StoredJob latest = write.request(0, 0).job();
         for (int version = 1; version <= StoredJob.MAXIMUM_WRITES; version++) {
             latest = latest.changedBy(change(version), latest.accepted() + 1);
         }
 
         write.begin();
-        answer(write, latest, latest);
+        respond(write, latest, latest);
 
         assertThatThrownBy(() -> write.result.getNow(null)).hasMessageContaining("has changed too often");
     }
@@ -51,10 +51,10 @@ class ProposalTests {
         return new Change("job", expected, new Row(expected + 1, ""), "");
     }
 
-    private static void answer(Proposal proposal, StoredJob ofA, StoredJob ofB) {
+    private static void respond(Proposal proposal, StoredJob jobAtA, StoredJob jobAtB) {
         JobMessage request = proposal.request(0, 0);
         Moment now = new Moment(0, 0);
-        proposal.answered(new ProcessId("a", 1), request.answer(Kind.YES, ofA), 2, voter -> false, now);
-        proposal.answered(new ProcessId("b", 1), request.answer(Kind.YES, ofB), 2, voter -> false, now);
+        proposal.onResponse(new ProcessId("a", 1), request.response(Kind.YES, jobAtA), 2, voter -> false, now);
+        proposal.onResponse(new ProcessId("b", 1), request.response(Kind.YES, jobAtB), 2, voter -> false, now);
     }
 }

@@ -149,12 +149,12 @@ final class VoterWalk {
                     ? null
                     : new Change("job", expected, new Row(expected + 1, number), number + " ");
             Proposal proposal = new Proposal("job", Kind.READ, change);
-            long atLeast = confirmedVersion;
+            long minVersion = confirmedVersion;
             isCalling = true;
             var unused = proposal.result.whenComplete((result, failure) -> {
                 isCalling = false;
                 if (failure == null) {
-                    check(result, atLeast);
+                    check(result, minVersion);
                     if (change != null && result.isWritten()) {
                         written.add(number);
                         confirm(change.next());
@@ -166,10 +166,10 @@ final class VoterWalk {
             step(node -> node.submit(proposal, time.nanos()));
         }
 
-        private void check(Result result, long atLeast) {
+        private void check(Result result, long minVersion) {
             version = result.job().row().version();
-            if (version < atLeast) {
-                violations.add("a stale read: version " + version + " after " + atLeast);
+            if (version < minVersion) {
+                violations.add("a stale read: version " + version + " after " + minVersion);
             }
             if (version > 0) {
                 confirm(result.job().row());

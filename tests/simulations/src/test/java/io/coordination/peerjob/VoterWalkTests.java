@@ -16,13 +16,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class VoterWalkTests {
 
-    private static final String LOST = "two writers.*|a stale read.*|a confirmed change is lost";
+    private static final String LOST_UPDATE = "two writers.*|a stale read.*|a confirmed change is lost";
 
     @Test
-    void eachVersionHasOneWriterAndNoConfirmedChangeIsLost() {
-        Long only = Long.getLong("walk.seed");
+    void versionsHaveOneWriterAndNoChangeIsLost() {
+        Long fixedSeed = Long.getLong("walk.seed");
         List<VoterWalk> walks = new ArrayList<>();
-        (only == null ? LongStream.range(0, Integer.getInteger("walk.seeds", 200)) : LongStream.of(only))
+        (fixedSeed == null ? LongStream.range(0, Integer.getInteger("walk.seeds", 200)) : LongStream.of(fixedSeed))
                 .forEach(seed -> assertThatCode(() -> walks.add(new VoterWalk(seed).run()))
                         .as("seed %d", seed)
                         .doesNotThrowAnyException());
@@ -36,25 +36,25 @@ class VoterWalkTests {
         return Stream.of(
                 new Mutation(
                         "a ballot is promised twice",
-                        LOST,
+                        LOST_UPDATE,
                         Mutant.of(
                                 Replica.class,
-                                "asked.promised() > own.promised()",
-                                "asked.promised() >= own.promised()")),
+                                "requested.promised() > stored.promised()",
+                                "requested.promised() >= stored.promised()")),
                 new Mutation(
                         "a voter breaks its promise",
-                        LOST,
+                        LOST_UPDATE,
                         Mutant.of(
                                 Replica.class,
-                                "asked.accepted() >= own.promised()",
-                                "asked.accepted() >= own.accepted()")),
+                                "requested.accepted() >= stored.promised()",
+                                "requested.accepted() >= stored.accepted()")),
                 new Mutation(
                         "a voter responds before it has recovered",
-                        LOST,
+                        LOST_UPDATE,
                         Mutant.of(JobNode.class, "recovery.isDone() &&", "")),
                 new Mutation(
                         "the response of a replaced voter is counted",
-                        LOST,
+                        LOST_UPDATE,
                         Mutant.of(
                                 JobNode.class,
                                 "return voter.incarnation() <",
@@ -68,15 +68,15 @@ class VoterWalkTests {
     @Tag("mutations")
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutations")
-    void aWeakenedRuleIsNoticed(Mutation mutation) {
-        mutation.assertNoticedWithin(2_000, seed -> new VoterWalk(seed).run());
+    void weakenedRuleIsDetected(Mutation mutation) {
+        mutation.assertDetectedWithin(2_000, seed -> new VoterWalk(seed).run());
     }
 
     @Tag("mutations")
     @Test
-    void aWitnessNoticesThatACopiedContentCountsAsChosen() {
+    void witnessDetectsCopiedContentCountedAsChosen() {
         Mutant mutant = Mutant.of(Proposal.class, "&& job.promised() == job.accepted()", "");
         new Mutation("copied content counts as chosen", "a read returned content that was not chosen", mutant)
-                .assertNoticedWithin(1, seed -> new ProposalTests().aCopiedContentDoesNotCountAsChosen());
+                .assertDetectedWithin(1, seed -> new ProposalTests().copiedContentDoesNotCountAsChosen());
     }
 }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Timeout;
 class AtomicStateManagerTests {
 
     private static final Duration SECOND = Duration.ofSeconds(1);
-    private static final int MANY = 10_000;
+    private static final int MACHINE_COUNT = 10_000;
 
     private final VirtualTime time = new VirtualTime();
     private final ExecutorService threads = Executors.newCachedThreadPool();
@@ -37,12 +37,12 @@ class AtomicStateManagerTests {
             .mostWaiting(1)
             .observer(new StateObserver() {
                 @Override
-                public void notUndone(AtomicStateManager<?, ?> of, TransitionRecord<?> transition, Throwable failure) {
+                public void notUndone(AtomicStateManager<?, ?> machine, TransitionRecord<?> transition, Throwable failure) {
                     log.add("not undone: " + failure.getMessage());
                 }
 
                 @Override
-                public void listenerFailed(AtomicStateManager<?, ?> of, Throwable failure) {
+                public void listenerFailed(AtomicStateManager<?, ?> machine, Throwable failure) {
                     log.add("listener: " + failure.getMessage());
                 }
             })
@@ -66,18 +66,18 @@ class AtomicStateManagerTests {
         return machine;
     }
 
-    private TransitionBuilder.Work<String, String> say(String what) {
-        return context -> log.add(what);
+    private TransitionBuilder.Work<String, String> logging(String entry) {
+        return context -> log.add(entry);
     }
 
-    private static TransitionBuilder.Work<String, String> fail(String why) {
+    private static TransitionBuilder.Work<String, String> failing(String message) {
         return context -> {
-            throw new IOException(why);
+            throw new IOException(message);
         };
     }
 
     @Test
-    void theStateChangesOnceAllActionsAreDone() throws Exception {
+    void stateChangesAfterAllActionsHaveCompleted() throws Exception {
         List<String> seen = new ArrayList<>();
         List<AtomicStateManager<String, String>> self = new ArrayList<>();
         self.add(start(go -> go.then("act", context -> seen.add(self.get(0).state() + " " + context.to()))));
@@ -94,11 +94,11 @@ class AtomicStateManagerTests {
     }
 
     @Test
-    void whatWasDoneIsUndoneInReverseIfALaterActionFails() throws Exception {
-        AtomicStateManager<String, String> machine = start(go -> go.then("one", say("one"), say("undo one"))
-                .then("two", say("two"), fail("stuck"))
+    void actionsAreUndoneInReverseIfALaterOneFails() throws Exception {
+        AtomicStateManager<String, String> machine = start(go -> go.then("one", logging("one"), logging("undo one"))
+                .then("two", logging("two"), failing("stuck"))
                 .then("three", context -> {
-                    context.onRollback(say("undo part of three"));
+                    context.onRollback(logging("undo part of three"));
                     throw new IOException("broken");
                 }));
 
@@ -108,7 +108,7 @@ class AtomicStateManagerTests {
         assertThat(result.cause()).hasMessage("broken");
         assertThat(result.rollbackFailures())
                 .singleElement()
-                .satisfies(left -> assertThat(left).hasMessage("stuck"));
+                .satisfies(rollbackFailure -> assertThat(rollbackFailure).hasMessage("stuck"));
         assertThat(log).containsExactly("one", "two", "undo part of three", "undo one", "not undone: stuck");
         assertThat(machine.state()).isEqualTo("a");
         assertThat(machine.version()).isZero();
@@ -120,30 +120,30 @@ class AtomicStateManagerTests {
     }
 
     @Test
-    void aGuardThatFailsIsAnErrorAndOneThatActsAsWell() throws Exception {
-        AtomicStateManager<String, String> no = start(go -> go.when("never", context -> false));
+    void throwingOrMutatingGuardIsAnError() throws Exception {
+        AtomicStateManager<String, String> rejecting = start(go -> go.when("never", context -> false));
         AtomicStateManager<String, String> broken = start(go -> go.when("?", context -> {
             throw new IOException("guard failed");
         }));
-        List<AtomicStateManager<String, String>> acts = new ArrayList<>();
-        acts.add(start(go -> go.when("acts", context -> acts.get(0).fire("go").isDone())));
+        List<AtomicStateManager<String, String>> mutating = new ArrayList<>();
+        mutating.add(start(go -> go.when("acts", context -> mutating.get(0).fire("go").isDone())));
 
-        assertThat(no.fire("go").status()).isEqualTo(TransitionStatus.GUARD_REJECTED);
-        assertThat(no.canFire("go")).isFalse();
+        assertThat(rejecting.fire("go").status()).isEqualTo(TransitionStatus.GUARD_REJECTED);
+        assertThat(rejecting.canFire("go")).isFalse();
         assertThat(broken.fire("go").cause()).hasMessage("guard failed");
         assertThat(broken.canFire("go")).isFalse();
-        assertThat(acts.get(0).fire("go"))
+        assertThat(mutating.get(0).fire("go"))
                 .satisfies(result -> assertThat(result.status()).isEqualTo(TransitionStatus.GUARD_ERROR))
                 .satisfies(result -> assertThat(result.cause()).hasMessageContaining("Guards must not change anything"));
     }
 
     @Test
-    void whatIsAskedForWithinComesAfterAndEndsIfItGoesInACircle() throws Exception {
+    void nestedRequestsAreDeferredAndCyclesAreStopped() throws Exception {
         AtomicStateManager<String, String> machine = start(go -> go);
-        List<TransitionStatus> within = new ArrayList<>();
+        List<TransitionStatus> nestedStatuses = new ArrayList<>();
         Object unused = machine.watch((before, now) -> {
             try {
-                within.add(machine.fire(now.equals("b") ? "back" : "go").status());
+                nestedStatuses.add(machine.fire(now.equals("b") ? "back" : "go").status());
             } catch (InterruptedException e) {
                 throw new AssertionError(e);
             }
@@ -151,7 +151,7 @@ class AtomicStateManagerTests {
 
         assertThat(machine.fire("go").status()).isEqualTo(TransitionStatus.COMMITTED);
 
-        assertThat(within).hasSize(101).containsOnly(TransitionStatus.DEFERRED);
+        assertThat(nestedStatuses).hasSize(101).containsOnly(TransitionStatus.DEFERRED);
         assertThat(machine.version()).isEqualTo(101);
         assertThat(log).last().asString().contains("100 transitions have followed from one request");
         assertThat(machine.history())
@@ -161,7 +161,7 @@ class AtomicStateManagerTests {
     }
 
     @Test
-    void aListenerThatFailsChangesNothingForOthers() throws Exception {
+    void failingListenerDoesNotAffectOthers() throws Exception {
         AtomicStateManager<String, String> machine = start(go -> go);
         Object first = machine.watch((before, now) -> {
             throw new AssertionError("on purpose");
@@ -175,50 +175,50 @@ class AtomicStateManagerTests {
     }
 
     @Test
-    void whoeverWaitsIsToldThatTheTimeIsUpAndTheTurnIsHeldUntilAllIsUndone() throws Exception {
-        CountDownLatch inside = new CountDownLatch(1);
-        CountDownLatch leave = new CountDownLatch(1);
+    void timeoutIsReportedWhileTheTurnIsHeldForRollback() throws Exception {
+        CountDownLatch entered = new CountDownLatch(1);
+        CountDownLatch release = new CountDownLatch(1);
         AtomicStateManager<String, String> machine = start(go -> go.within(SECOND)
                 .then(
                         "stay",
                         context -> {
-                            inside.countDown();
+                            entered.countDown();
                             while (true) {
                                 try {
-                                    leave.await();
+                                    release.await();
                                     return;
-                                } catch (InterruptedException stop) {
+                                } catch (InterruptedException ignored) {
                                     log.add("interrupted");
                                 }
                             }
                         },
-                        say("undone")));
+                        logging("undone")));
 
-        CompletableFuture<TransitionResult<String>> late = machine.fireAsync("go");
-        inside.await();
+        CompletableFuture<TransitionResult<String>> timedOut = machine.fireAsync("go");
+        entered.await();
         CompletableFuture<TransitionResult<String>> next = machine.fireAsync("back");
         time.advance(SECOND.minusNanos(1));
-        assertThat(late).isNotDone();
+        assertThat(timedOut).isNotDone();
         time.advance(Duration.ofNanos(1));
 
-        assertThat(late.get().status()).isEqualTo(TransitionStatus.TIMED_OUT);
+        assertThat(timedOut.get().status()).isEqualTo(TransitionStatus.TIMED_OUT);
         assertThat(next).isNotDone();
-        leave.countDown();
+        release.countDown();
         assertThat(next.get().status()).isEqualTo(TransitionStatus.NOT_PERMITTED);
         assertThat(log).containsExactly("interrupted", "undone");
         assertThat(machine.state()).isEqualTo("a");
     }
 
     @Test
-    void whoeverComesWhenTooManyWaitIsRejected() throws Exception {
-        CountDownLatch inside = new CountDownLatch(1);
-        CountDownLatch leave = new CountDownLatch(1);
+    void requestIsRejectedWhenTooManyAreWaiting() throws Exception {
+        CountDownLatch entered = new CountDownLatch(1);
+        CountDownLatch release = new CountDownLatch(1);
         AtomicStateManager<String, String> machine = start(go -> go.then("stay", context -> {
-            inside.countDown();
-            leave.await();
+            entered.countDown();
+            release.await();
         }));
         CompletableFuture<TransitionResult<String>> first = machine.fireAsync("go");
-        inside.await();
+        entered.await();
         List<CompletableFuture<TransitionResult<String>>> others = new ArrayList<>();
         for (int i = 0; i < 5; i++) {
             others.add(machine.fireAsync("back"));
@@ -227,7 +227,7 @@ class AtomicStateManagerTests {
         while (others.stream().filter(CompletableFuture::isDone).count() < 4) {
             Thread.onSpinWait();
         }
-        leave.countDown();
+        release.countDown();
 
         assertThat(first.get().status()).isEqualTo(TransitionStatus.COMMITTED);
         assertThat(others)
@@ -238,22 +238,22 @@ class AtomicStateManagerTests {
     }
 
     @Test
-    void whoeverWaitsWhenAllEndsIsRejected() throws Exception {
-        CountDownLatch inside = new CountDownLatch(1);
-        CountDownLatch leave = new CountDownLatch(1);
+    void waitingRequestIsRejectedOnClose() throws Exception {
+        CountDownLatch entered = new CountDownLatch(1);
+        CountDownLatch release = new CountDownLatch(1);
         AtomicStateManager<String, String> machine = start(go -> go.then("stay", context -> {
-            inside.countDown();
-            leave.await();
+            entered.countDown();
+            release.await();
         }));
         CompletableFuture<TransitionResult<String>> first = machine.fireAsync("go");
-        inside.await();
+        entered.await();
         CompletableFuture<TransitionResult<String>> second = machine.fireAsync("back");
         while (machine.waiting() == 0) {
             Thread.onSpinWait();
         }
 
         managers.close();
-        leave.countDown();
+        release.countDown();
 
         assertThat(first.get().status()).isEqualTo(TransitionStatus.COMMITTED);
         assertThat(second.get().status()).isEqualTo(TransitionStatus.REJECTED);
@@ -261,23 +261,23 @@ class AtomicStateManagerTests {
     }
 
     @Test
-    void twoThatAskForEachOtherOnOneThreadDoNotWait() throws Exception {
-        List<AtomicStateManager<String, String>> two = new ArrayList<>();
-        two.add(start(go -> go.then(
+    void mutualRequestsOnOneThreadDoNotDeadlock() throws Exception {
+        List<AtomicStateManager<String, String>> pair = new ArrayList<>();
+        pair.add(start(go -> go.then(
                 "fire the other",
-                context -> log.add("other: " + two.get(1).fire("go").status()))));
-        two.add(start(go -> go.then(
+                context -> log.add("other: " + pair.get(1).fire("go").status()))));
+        pair.add(start(go -> go.then(
                 "fire back",
-                context -> log.add("back: " + two.get(0).fire("back").status()))));
+                context -> log.add("back: " + pair.get(0).fire("back").status()))));
 
-        assertThat(two.get(0).fire("go").status()).isEqualTo(TransitionStatus.COMMITTED);
+        assertThat(pair.get(0).fire("go").status()).isEqualTo(TransitionStatus.COMMITTED);
 
         assertThat(log).contains("back: DEFERRED", "other: COMMITTED");
-        assertThat(two).extracting(AtomicStateManager::state).containsExactly("a", "b");
+        assertThat(pair).extracting(AtomicStateManager::state).containsExactly("a", "b");
     }
 
     @Test
-    void whatIsNotInTheDefinitionIsNotPermittedAndNothingIsNoEvent() throws Exception {
+    void undefinedStatesAndEventsAreNotPermitted() throws Exception {
         AtomicStateManager<String, String> machine = start(go -> go);
 
         assertThat(machine.transitionTo("nowhere").status()).isEqualTo(TransitionStatus.NOT_PERMITTED);
@@ -288,22 +288,22 @@ class AtomicStateManagerTests {
     }
 
     @Test
-    void oneThatHasNotBegunIsSmall() {
+    void newMachineAllocatesLittleMemory() {
         StateDefinition<String, String> definition = StateDefinition.<String, String>named("thing")
                 .initial("a")
                 .ends("b")
                 .transition("a", "b")
                 .build();
         ThreadMXBean memory = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-        List<Object> many = new ArrayList<>(MANY);
+        List<Object> machines = new ArrayList<>(MACHINE_COUNT);
         managers.start(definition);
 
         long before = memory.getCurrentThreadAllocatedBytes();
-        for (int i = 0; i < MANY; i++) {
-            many.add(managers.start(definition));
+        for (int i = 0; i < MACHINE_COUNT; i++) {
+            machines.add(managers.start(definition));
         }
 
-        assertThat((memory.getCurrentThreadAllocatedBytes() - before) / many.size())
+        assertThat((memory.getCurrentThreadAllocatedBytes() - before) / machines.size())
                 .isLessThan(1_024);
     }
 }

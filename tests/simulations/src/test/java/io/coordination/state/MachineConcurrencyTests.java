@@ -10,19 +10,19 @@ import org.junit.jupiter.api.Test;
 class MachineConcurrencyTests {
 
     @Test
-    void someOrderExplainsWhoChangedTheState() {
+    void concurrentTransitionsAreLinearizable() {
         ConcurrencyCheck.stress(MachineSubject.class, MachineSpecification.class, 10);
     }
 
     /** Validates the check itself, using a specification that deliberately reports wrong versions. */
     @Test
-    void aVersionThatIsSkippedIsFoundOut() {
-        assertThatThrownBy(() -> ConcurrencyCheck.stress(MachineSubject.class, Skipping.class, 50))
+    void skippedVersionIsDetected() {
+        assertThatThrownBy(() -> ConcurrencyCheck.stress(MachineSubject.class, VersionSkippingSpecification.class, 50))
                 .isInstanceOf(LincheckAssertionError.class);
     }
 
     /** Counts each change twice. */
-    public static final class Skipping extends MachineSpecification {
+    public static final class VersionSkippingSpecification extends MachineSpecification {
         @Override
         public long version() {
             return 2 * super.version();

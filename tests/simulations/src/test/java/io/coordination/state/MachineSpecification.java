@@ -7,18 +7,18 @@ public class MachineSpecification {
     private long version;
 
     public long toZero() {
-        return go(0);
+        return transitionTo(0);
     }
 
     public long toOne() {
-        return go(1);
+        return transitionTo(1);
     }
 
     public long toTwo() {
-        return go(2);
+        return transitionTo(2);
     }
 
-    private long go(int to) {
+    private long transitionTo(int to) {
         if (to != (state + 1) % 3) {
             return -1;
         }

@@ -5,7 +5,7 @@ import org.jetbrains.lincheck.datastructures.Operation;
 /** A machine that cycles through three states and is called from many threads. */
 public class MachineSubject {
 
-    static final StateDefinition<Integer, Void> ROUND = StateDefinition.<Integer, Void>named("round")
+    static final StateDefinition<Integer, Void> CYCLE = StateDefinition.<Integer, Void>named("round")
             .initial(0)
             .transition(0, 1)
             .transition(1, 2)
@@ -13,25 +13,25 @@ public class MachineSubject {
             .build();
 
     private final AtomicStateManager<Integer, Void> machine =
-            StateManagers.builder().history(0).build().start(ROUND);
+            StateManagers.builder().history(0).build().start(CYCLE);
 
     @Operation
     public long toZero() throws InterruptedException {
-        return go(0);
+        return transitionTo(0);
     }
 
     @Operation
     public long toOne() throws InterruptedException {
-        return go(1);
+        return transitionTo(1);
     }
 
     @Operation
     public long toTwo() throws InterruptedException {
-        return go(2);
+        return transitionTo(2);
     }
 
     /** Returns the new version, or -1 if the transition was not permitted. */
-    private long go(int to) throws InterruptedException {
+    private long transitionTo(int to) throws InterruptedException {
         TransitionResult<Integer> result = machine.transitionTo(to);
         return result.isDone() ? result.version() : -1;
     }

@@ -18,11 +18,11 @@ public final class MemoryStateStore implements SharedStateStore {
 
     final AtomicInteger loads = new AtomicInteger();
     final AtomicInteger writes = new AtomicInteger();
-    volatile int answersToLose;
-    volatile boolean isAway;
+    volatile int responsesToLose;
+    volatile boolean isUnavailable;
 
     /** A state that the store refuses to write; null if it accepts all states. */
-    volatile @Nullable String refused;
+    volatile @Nullable String rejectedState;
 
     /**
      * The completion callbacks of the caller's transaction, which the test invokes; null if there is no transaction.
@@ -35,19 +35,19 @@ public final class MemoryStateStore implements SharedStateStore {
     }
 
     @Override
-    public void afterTransaction(Consumer<Boolean> stays) {
+    public void afterTransaction(Consumer<Boolean> onCompletion) {
         List<Consumer<Boolean>> open = transaction;
         if (open == null) {
-            stays.accept(true);
+            onCompletion.accept(true);
         } else {
-            open.add(stays);
+            open.add(onCompletion);
         }
     }
 
     @Override
     public synchronized @Nullable StoredState load(String machine, String key) {
         loads.incrementAndGet();
-        requireThere();
+        requireAvailable();
         Row row = rows.get(machine + "/" + key);
         if (row == null) {
             return null;
@@ -71,9 +71,9 @@ public final class MemoryStateStore implements SharedStateStore {
     @Override
     public synchronized boolean replace(String machine, String key, String expected, StoredState next) {
         writes.incrementAndGet();
-        requireThere();
-        if (next.state().equals(refused)) {
-            throw new IllegalStateException(refused + " is refused");
+        requireAvailable();
+        if (next.state().equals(rejectedState)) {
+            throw new IllegalStateException(rejectedState + " is refused");
         }
         Row row = rows.get(machine + "/" + key);
         String stamp = row == null ? "" : row.state().stamp();
@@ -93,8 +93,8 @@ public final class MemoryStateStore implements SharedStateStore {
                                     next.pending()),
                             System.nanoTime()));
         }
-        if (answersToLose > 0) {
-            answersToLose--;
+        if (responsesToLose > 0) {
+            responsesToLose--;
             throw new IllegalStateException("the response was lost");
         }
         return isWritten;
@@ -106,12 +106,12 @@ public final class MemoryStateStore implements SharedStateStore {
     }
 
     /** Advances the time for the stored pending changes. */
-    synchronized void pass(Duration duration) {
+    synchronized void advanceTime(Duration duration) {
         rows.replaceAll((key, row) -> new Row(row.state(), row.writtenAt() - duration.toNanos()));
     }
 
-    private void requireThere() {
-        if (isAway) {
+    private void requireAvailable() {
+        if (isUnavailable) {
             throw new IllegalStateException("the store is unavailable");
         }
     }

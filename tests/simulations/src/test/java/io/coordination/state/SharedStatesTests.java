@@ -26,8 +26,8 @@ class SharedStatesTests {
     private final List<String> log = Collections.synchronizedList(new ArrayList<>());
     private final MemoryStateStore store = new MemoryStateStore();
     private final StateManagers managers = StateManagers.create();
-    private final SharedStates here = new SharedStates(managers, store);
-    private final SharedStates there = new SharedStates(managers, store);
+    private final SharedStates instanceA = new SharedStates(managers, store);
+    private final SharedStates instanceB = new SharedStates(managers, store);
 
     @AfterEach
     void close() {
@@ -39,60 +39,60 @@ class SharedStatesTests {
         return StateDefinition.<String, String>named("order")
                 .initial("reserved")
                 .ends("expired", "issued")
-                .transition("reserved", "paid", way -> pay.apply(way.on("pay")))
-                .transition("reserved", "expired", way -> way.on("expire"))
-                .transition("paid", "issued", way -> way.on("issue"))
+                .transition("reserved", "paid", transition -> pay.apply(transition.on("pay")))
+                .transition("reserved", "expired", transition -> transition.on("expire"))
+                .transition("paid", "issued", transition -> transition.on("issue"))
                 .build();
     }
 
-    private TransitionBuilder<String, String> charges(TransitionBuilder<String, String> way) {
-        return way.then("charge", context -> log.add("charge"), context -> log.add("refund"));
+    private TransitionBuilder<String, String> withCharge(TransitionBuilder<String, String> transition) {
+        return transition.then("charge", context -> log.add("charge"), context -> log.add("refund"));
     }
 
     @Test
-    void ofOneWhoPaysAndOneWhoLetsItExpireTheFirstDecides() throws Exception {
-        AtomicStateManager<String, String> pays = here.of(order(way -> way), "17");
-        AtomicStateManager<String, String> expires = there.of(order(way -> way), "17");
+    void firstOfTwoCompetingTransitionsWins() throws Exception {
+        AtomicStateManager<String, String> paying = instanceA.of(order(transition -> transition), "17");
+        AtomicStateManager<String, String> expiring = instanceB.of(order(transition -> transition), "17");
 
-        assertThat(pays.fire("pay").status()).isEqualTo(TransitionStatus.COMMITTED);
-        assertThat(expires.fire("expire").status()).isEqualTo(TransitionStatus.NOT_PERMITTED);
+        assertThat(paying.fire("pay").status()).isEqualTo(TransitionStatus.COMMITTED);
+        assertThat(expiring.fire("expire").status()).isEqualTo(TransitionStatus.NOT_PERMITTED);
 
-        assertThat(expires.state()).isEqualTo("paid");
-        assertThat(there.of(order(way -> way), "17").version()).isEqualTo(1);
-        assertThat(there.of(order(way -> way), "18").state()).isEqualTo("reserved");
+        assertThat(expiring.state()).isEqualTo("paid");
+        assertThat(instanceB.of(order(transition -> transition), "17").version()).isEqualTo(1);
+        assertThat(instanceB.of(order(transition -> transition), "18").state()).isEqualTo("reserved");
     }
 
     @Test
-    void whoComesSecondHasItsActionsUndone() throws Exception {
-        AtomicStateManager<String, String> pays = here.of(order(this::charges), "17");
-        assertThat(there.of(order(way -> way), "17").fire("expire").isDone()).isTrue();
+    void losingTransitionIsUndone() throws Exception {
+        AtomicStateManager<String, String> paying = instanceA.of(order(this::withCharge), "17");
+        assertThat(instanceB.of(order(transition -> transition), "17").fire("expire").isDone()).isTrue();
 
-        TransitionResult<String> result = pays.fire("pay");
+        TransitionResult<String> result = paying.fire("pay");
 
         assertThat(result.status()).isEqualTo(TransitionStatus.CONFLICT);
         assertThat(log).containsExactly("charge", "refund");
-        assertThat(pays.state()).isEqualTo("expired");
+        assertThat(paying.state()).isEqualTo("expired");
     }
 
     @Test
-    void whatIsRepeatableIsDoneAgainFromTheStateThatIsThere() throws Exception {
+    void repeatableTransitionIsRetriedFromTheStoredState() throws Exception {
         StateDefinition<String, String> counter = StateDefinition.<String, String>named("counter")
                 .initial("even")
                 .transition(
                         "even",
                         "odd",
-                        way -> way.on("count")
+                        transition -> transition.on("count")
                                 .then("look", context -> log.add(context.from()))
                                 .repeatable())
                 .transition(
                         "odd",
                         "even",
-                        way -> way.on("count")
+                        transition -> transition.on("count")
                                 .then("look", context -> log.add(context.from()))
                                 .repeatable())
                 .build();
-        AtomicStateManager<String, String> first = here.of(counter, "1");
-        assertThat(there.of(counter, "1").fire("count").isDone()).isTrue();
+        AtomicStateManager<String, String> first = instanceA.of(counter, "1");
+        assertThat(instanceB.of(counter, "1").fire("count").isDone()).isTrue();
 
         TransitionResult<String> second = first.fire("count");
 
@@ -102,8 +102,8 @@ class SharedStatesTests {
     }
 
     @Test
-    void aTransitionIsOneCallOfTheStore() throws Exception {
-        AtomicStateManager<String, String> order = here.of(order(way -> way), "17");
+    void transitionTakesOneStoreCall() throws Exception {
+        AtomicStateManager<String, String> order = instanceA.of(order(transition -> transition), "17");
         assertThat(store.loads).hasValue(1);
 
         order.fire("pay").orThrow();
@@ -114,22 +114,22 @@ class SharedStatesTests {
     }
 
     @Test
-    void aChangeWhoseAnswerWasLostHasHappenedOnce() throws Exception {
-        AtomicStateManager<String, String> order = here.of(order(this::charges), "17");
-        store.answersToLose = 1;
+    void changeWithALostResponseIsAppliedOnce() throws Exception {
+        AtomicStateManager<String, String> order = instanceA.of(order(this::withCharge), "17");
+        store.responsesToLose = 1;
 
         assertThat(order.fire("pay").status()).isEqualTo(TransitionStatus.COMMITTED);
 
         assertThat(log).containsExactly("charge");
-        assertThat(there.of(order(this::charges), "17").version()).isEqualTo(1);
+        assertThat(instanceB.of(order(this::withCharge), "17").version()).isEqualTo(1);
         assertThat(order.fire("issue").isDone()).isTrue();
     }
 
     @Test
-    void inATransactionOfTheCallerAFailureIsTheCallersAndNothingIsRepeated() throws Exception {
-        AtomicStateManager<String, String> order = here.of(order(this::charges), "17");
+    void failureInTheCallersTransactionIsNotRetried() throws Exception {
+        AtomicStateManager<String, String> order = instanceA.of(order(this::withCharge), "17");
         store.transaction = new ArrayList<>();
-        store.answersToLose = 1;
+        store.responsesToLose = 1;
 
         assertThatIllegalStateException().isThrownBy(() -> order.fire("pay")).withMessage("the response was lost");
 
@@ -139,8 +139,8 @@ class SharedStatesTests {
     }
 
     @Test
-    void aChangeIsToldOnceItsTransactionIsCommittedAndForgottenIfItIsRolledBack() throws Exception {
-        AtomicStateManager<String, String> order = here.of(order(way -> way), "17");
+    void listenersAreNotifiedOnlyAfterCommit() throws Exception {
+        AtomicStateManager<String, String> order = instanceA.of(order(transition -> transition), "17");
         Object unused = order.watch((before, now) -> log.add(before + " > " + now));
         List<Consumer<Boolean>> transaction = new ArrayList<>();
         store.transaction = transaction;
@@ -149,7 +149,7 @@ class SharedStatesTests {
 
         store.transaction = null;
         store.clear();
-        transaction.forEach(end -> end.accept(false));
+        transaction.forEach(callback -> callback.accept(false));
 
         assertThat(log).isEmpty();
 
@@ -159,29 +159,29 @@ class SharedStatesTests {
         assertThat(log).isEmpty();
 
         store.transaction = null;
-        committed.forEach(end -> end.accept(true));
+        committed.forEach(callback -> callback.accept(true));
 
         assertThat(log).containsExactly("reserved > expired");
     }
 
     @Test
-    void whatMayHaveHappenedIsNotUndone() throws Exception {
+    void changeWithAnUnknownOutcomeIsNotUndone() throws Exception {
         AtomicStateManager<String, String> order =
-                here.of(order(way -> charges(way).then("disconnect the store", context -> store.isAway = true)), "17");
+                instanceA.of(order(transition -> withCharge(transition).then("disconnect the store", context -> store.isUnavailable = true)), "17");
 
         TransitionResult<String> result = order.fire("pay");
 
         assertThat(result.status()).isEqualTo(TransitionStatus.UNKNOWN);
         assertThat(result.cause()).hasMessage("the store is unavailable");
         assertThat(log).containsExactly("charge");
-        store.isAway = false;
+        store.isUnavailable = false;
         assertThat(order.fire("expire").status()).isEqualTo(TransitionStatus.COMMITTED);
     }
 
     @Test
-    void whatTheStoreRefusesIsUndone() throws Exception {
-        AtomicStateManager<String, String> order = here.of(order(this::charges), "17");
-        store.refused = "paid";
+    void changeRejectedByTheStoreIsUndone() throws Exception {
+        AtomicStateManager<String, String> order = instanceA.of(order(this::withCharge), "17");
+        store.rejectedState = "paid";
 
         TransitionResult<String> result = order.fire("pay");
 
@@ -192,9 +192,9 @@ class SharedStatesTests {
     }
 
     @Test
-    void guardsActionsAndWhatUndoesThemKnowWhichThingItIs() throws Exception {
+    void guardsActionsAndRollbacksReceiveTheKey() throws Exception {
         StateDefinition<String, String> order =
-                order(way -> way.when("asked", context -> log.add("may " + context.key()))
+                order(transition -> transition.when("asked", context -> log.add("may " + context.key()))
                         .then(
                                 "charge",
                                 context -> log.add("charge " + context.key()),
@@ -203,7 +203,7 @@ class SharedStatesTests {
                             throw new IllegalStateException("no paper");
                         }));
 
-        assertThat(here.of(order, "17").fire("pay").isDone()).isFalse();
+        assertThat(instanceA.of(order, "17").fire("pay").isDone()).isFalse();
         assertThat(managers.start(order, "order 18").fire("pay").isDone()).isFalse();
 
         assertThat(log)
@@ -212,10 +212,10 @@ class SharedStatesTests {
     }
 
     @Test
-    void aHolderWhoseLeaseIsOverOrIsFollowedByAnotherIsFencedOff() throws Exception {
+    void holderWithAnEndedOrSupersededLeaseIsFenced() throws Exception {
         try (DistributedLockManager locks = DistributedLockManager.inThisJvm()) {
             Lease stale = locks.acquire(Resource.of("order", "17"));
-            AtomicStateManager<String, String> late = here.of(order(this::charges), "17", stale);
+            AtomicStateManager<String, String> late = instanceA.of(order(this::withCharge), "17", stale);
             stale.close();
             assertThat(late.fire("pay").status()).isEqualTo(TransitionStatus.FENCED);
             assertThat(log).containsExactly("charge", "refund");
@@ -223,94 +223,94 @@ class SharedStatesTests {
             // Simulates a holder that has not noticed the loss of its lease: the lease is still held, but its token is
             // older
             Lease unaware = locks.acquire(Resource.named("earlier"));
-            AtomicStateManager<String, String> followed = here.of(order(this::charges), "17", unaware);
+            AtomicStateManager<String, String> superseded = instanceA.of(order(this::withCharge), "17", unaware);
             try (Lease lease = locks.acquire(Resource.of("order", "17"))) {
-                assertThat(there.of(order(way -> way), "17", lease).fire("pay").isDone())
+                assertThat(instanceB.of(order(transition -> transition), "17", lease).fire("pay").isDone())
                         .isTrue();
                 assertThat(store.load("order", "17").token())
                         .isEqualTo(lease.token().value());
             }
-            assertThat(followed.fire("pay").status()).isEqualTo(TransitionStatus.FENCED);
+            assertThat(superseded.fire("pay").status()).isEqualTo(TransitionStatus.FENCED);
             assertThat(log).containsExactly("charge", "refund", "charge", "refund");
         }
     }
 
     @Test
-    void whatAnInstanceHadBegunThatHasDiedIsUndoneByWhoeverComesNext() throws Exception {
-        CountDownLatch inside = new CountDownLatch(1);
-        CountDownLatch wakes = new CountDownLatch(1);
-        StateDefinition<String, String> order = order(way -> way.then(
+    void nextInstanceRecoversTheTransitionOfADeadOne() throws Exception {
+        CountDownLatch entered = new CountDownLatch(1);
+        CountDownLatch resume = new CountDownLatch(1);
+        StateDefinition<String, String> order = order(transition -> transition.then(
                         "charge",
                         context -> {
                             log.add("charge");
-                            inside.countDown();
-                            wakes.await();
+                            entered.countDown();
+                            resume.await();
                         },
                         context -> log.add("refund"))
                 .recover(Duration.ofHours(1), context -> log.add("refund of " + context.key() + " for a dead instance")));
-        CompletableFuture<TransitionResult<String>> pays = here.of(order, "17").fireAsync("pay");
-        inside.await();
+        CompletableFuture<TransitionResult<String>> paying = instanceA.of(order, "17").fireAsync("pay");
+        entered.await();
 
-        AtomicStateManager<String, String> next = there.of(order, "17");
+        AtomicStateManager<String, String> next = instanceB.of(order, "17");
         TransitionResult<String> early = next.fire("expire");
         assertThat(early.status()).isEqualTo(TransitionStatus.CONFLICT);
         assertThat(early.cause()).hasMessageContaining("about to change order 17 to paid");
         assertThat(log).containsExactly("charge");
 
-        store.pass(Duration.ofHours(1));
+        store.advanceTime(Duration.ofHours(1));
 
         assertThat(next.fire("expire").status()).isEqualTo(TransitionStatus.COMMITTED);
         assertThat(log).containsExactly("charge", "refund of 17 for a dead instance");
         // The first instance was only slow, not dead. It detects the conflict when it tries to write
-        wakes.countDown();
-        assertThat(pays.get().status()).isEqualTo(TransitionStatus.CONFLICT);
-        assertThat(there.of(order, "17").state()).isEqualTo("expired");
+        resume.countDown();
+        assertThat(paying.get().status()).isEqualTo(TransitionStatus.CONFLICT);
+        assertThat(instanceB.of(order, "17").state()).isEqualTo("expired");
     }
 
     @Test
-    void actionsThatFailLeaveTheThingToOthers() throws Exception {
-        StateDefinition<String, String> order = order(way -> way.then("charge", context -> {
+    void failedActionsDoNotBlockOtherInstances() throws Exception {
+        StateDefinition<String, String> order = order(transition -> transition.then("charge", context -> {
                     throw new IllegalStateException("declined");
                 })
                 .recover(Duration.ofHours(1), context -> log.add("not needed")));
 
-        assertThat(here.of(order, "17").fire("pay").status()).isEqualTo(TransitionStatus.ACTION_FAILED);
+        assertThat(instanceA.of(order, "17").fire("pay").status()).isEqualTo(TransitionStatus.ACTION_FAILED);
 
-        assertThat(there.of(order, "17").fire("expire").isDone()).isTrue();
+        assertThat(instanceB.of(order, "17").fire("expire").isDone()).isTrue();
         assertThat(log).isEmpty();
     }
 
     @Test
-    void aStateThatTheDefinitionLacksIsSaid() throws Exception {
-        here.of(order(way -> way), "17").fire("pay").orThrow();
+    void storedStateMissingFromTheDefinitionIsReported() throws Exception {
+        instanceA.of(order(transition -> transition), "17").fire("pay").orThrow();
         StateDefinition<String, String> old = StateDefinition.<String, String>named("order")
                 .initial("reserved")
                 .ends("expired")
-                .transition("reserved", "expired", way -> way.on("expire"))
+                .transition("reserved", "expired", transition -> transition.on("expire"))
                 .build();
 
         assertThatExceptionOfType(SharedStateException.class)
-                .isThrownBy(() -> there.of(old, "17"))
+                .isThrownBy(() -> instanceB.of(old, "17"))
                 .withMessageContaining("The state of order 17 is paid, and its definition has [reserved, expired]");
     }
 
     @Test
-    void eachVersionIsMadeByOneOfManyInstances() throws Exception {
+    void eachVersionIsWrittenByExactlyOneInstance() throws Exception {
         StateDefinition<String, String> ring = StateDefinition.<String, String>named("ring")
                 .initial("a")
-                .transition("a", "b", way -> way.on("next"))
-                .transition("b", "c", way -> way.on("next"))
-                .transition("c", "a", way -> way.on("next"))
+                .transition("a", "b", transition -> transition.on("next"))
+                .transition("b", "c", transition -> transition.on("next"))
+                .transition("c", "a", transition -> transition.on("next"))
                 .build();
         List<TransitionResult<String>> done = Collections.synchronizedList(new ArrayList<>());
         List<CompletableFuture<Void>> instances = new ArrayList<>();
         for (int i = 0; i < 4; i++) {
             instances.add(CompletableFuture.runAsync(
                     () -> {
-                        AtomicStateManager<String, String> thing = new SharedStates(managers, store).of(ring, "1");
-                        for (int turn = 0; turn < 500; turn++) {
+                        AtomicStateManager<String, String> machine = new SharedStates(managers, store).of(ring, "1");
+                        for (int round = 0; round < 500; round++) {
                             try {
-                                TransitionResult<String> result = thing.fire("next");
+                                TransitionResult<String> result = machine.fire("next");
                                 if (result.isDone()) {
                                     done.add(result);
                                 }
@@ -324,7 +324,7 @@ class SharedStatesTests {
         instances.forEach(CompletableFuture::join);
 
         assertThat(done).extracting(TransitionResult::version).doesNotHaveDuplicates();
-        assertThat(here.of(ring, "1").version()).isEqualTo(done.size());
+        assertThat(instanceA.of(ring, "1").version()).isEqualTo(done.size());
         assertThat(done)
                 .allSatisfy(result ->
                         assertThat(result.to()).isEqualTo(List.of("a", "b", "c").get((int) (result.version() % 3))));

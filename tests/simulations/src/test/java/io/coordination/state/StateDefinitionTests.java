@@ -21,7 +21,7 @@ class StateDefinitionTests {
     }
 
     @Test
-    void isDrawnAsADiagram() {
+    void rendersAsAMermaidDiagram() {
         StateDefinition<Order, Event> order = StateDefinition.<Order, Event>named("order")
                 .initial(Order.RESERVED)
                 .ends(Order.ISSUED, Order.EXPIRED)
@@ -48,7 +48,7 @@ class StateDefinitionTests {
     }
 
     @Test
-    void withoutNamedEndsTheyAreTheStatesThatAreNeverLeft() {
+    void endStatesDefaultToStatesThatAreNeverLeft() {
         StateDefinition<Order, Event> order = StateDefinition.<Order, Event>named("order")
                 .initial(Order.RESERVED)
                 .transition(Order.RESERVED, Order.PAID)
@@ -62,7 +62,7 @@ class StateDefinitionTests {
     }
 
     @Test
-    void everythingThatIsWrongIsSaidAtOnce() {
+    void allProblemsAreReportedTogether() {
         assertThatThrownBy(() -> StateDefinition.<Order, Event>named("order")
                         .initial(Order.RESERVED)
                         .ends(Order.ISSUED)

@@ -76,7 +76,7 @@ class StateIdentityTests {
                         .transition(
                                 states.get(1),
                                 states.get(2),
-                                way -> way.then("pack", pack)
+                                transition -> transition.then("pack", pack)
                                         .recover(Duration.ofNanos(1), context -> undone.add("packing")))
                         .build(),
                 "17");
@@ -84,7 +84,7 @@ class StateIdentityTests {
 
     @ParameterizedTest
     @MethodSource("states")
-    void aStoredStateComesBackAsItself(List<Object> states) throws Exception {
+    void storedStateIsRestoredInAnyLocale(List<Object> states) throws Exception {
         order(states, context -> {}).transitionTo(states.get(1)).orThrow();
         language = Locale.GERMAN;
         assertThat(order(states, context -> {}).state()).isEqualTo(states.get(1));
@@ -96,13 +96,13 @@ class StateIdentityTests {
 
     @ParameterizedTest
     @MethodSource("states")
-    void whatADeadInstanceHasBegunIsRecovered(List<Object> states) throws Exception {
+    void transitionOfADeadInstanceIsRecovered(List<Object> states) throws Exception {
         order(states, context -> {}).transitionTo(states.get(1)).orThrow();
-        assertThat(order(states, context -> store.isAway = true)
+        assertThat(order(states, context -> store.isUnavailable = true)
                         .transitionTo(states.get(2))
                         .status())
                 .isEqualTo(TransitionStatus.UNKNOWN);
-        store.isAway = false;
+        store.isUnavailable = false;
 
         language = Locale.GERMAN;
         assertThat(order(states, context -> {}).state()).isEqualTo(states.get(1));
@@ -110,7 +110,7 @@ class StateIdentityTests {
     }
 
     @Test
-    void statesThatNobodyCouldTellApartAreRefusedWhereTheyAreShared() {
+    void indistinguishableStatesCannotBeShared() {
         Object nameless = new Object();
         StateDefinition<Object, String> order = StateDefinition.<Object, String>named("order")
                 .initial(nameless)

@@ -19,7 +19,7 @@ import java.util.TreeMap;
 final class StateWalk {
 
     private static final int REQUESTS = 60;
-    private static final int MOST_STATES = 6;
+    private static final int MAX_STATES = 6;
     private static final int EVENTS = 4;
     private static final Duration TIMEOUT = Duration.ofMillis(10);
 
@@ -31,9 +31,9 @@ final class StateWalk {
     private final AtomicStateManager<Integer, Integer> machine;
 
     /** The actions that have run and have not been undone, most recent first. */
-    private final Deque<String> done = new ArrayDeque<>();
+    private final Deque<String> appliedActions = new ArrayDeque<>();
 
-    private final List<String> told = new ArrayList<>();
+    private final List<String> notifications = new ArrayList<>();
     private int actions;
     private boolean isLate;
 
@@ -48,9 +48,9 @@ final class StateWalk {
                 .build();
         machine = managers.start(definition());
         Object unused = machine.watch((before, now) -> {
-            told.add(before + " > " + now);
+            notifications.add(before + " > " + now);
             if (random.nextInt(8) == 0) {
-                ask(random.nextInt(EVENTS));
+                fireNested(random.nextInt(EVENTS));
             }
         });
     }
@@ -59,24 +59,24 @@ final class StateWalk {
      * Creates a definition with a cycle, so that every state is reached and left, plus random additional transitions.
      */
     private StateDefinition<Integer, Integer> definition() {
-        int states = 2 + random.nextInt(MOST_STATES - 1);
+        int states = 2 + random.nextInt(MAX_STATES - 1);
         StateDefinitionBuilder<Integer, Integer> builder =
                 StateDefinition.<Integer, Integer>named("walk").initial(0);
         for (int state = 0; state < states; state++) {
             for (int event = 0; event < EVENTS; event++) {
                 int to = event == 0 ? (state + 1) % states : random.nextInt(states);
-                int each = event;
+                int item = event;
                 if (random.nextInt(8) == 0 && event > 0) {
-                    builder.internal(state, transition -> way(transition.on(each)));
+                    builder.internal(state, transition -> configure(transition.on(item)));
                 } else {
-                    builder.transition(state, to, transition -> way(transition.on(each)));
+                    builder.transition(state, to, transition -> configure(transition.on(item)));
                 }
             }
         }
         return builder.build();
     }
 
-    private TransitionBuilder<Integer, Integer> way(TransitionBuilder<Integer, Integer> transition) {
+    private TransitionBuilder<Integer, Integer> configure(TransitionBuilder<Integer, Integer> transition) {
         TransitionBuilder<Integer, Integer> built = transition.within(TIMEOUT);
         if (random.nextInt(3) == 0) {
             built = built.when("chance", context -> {
@@ -95,29 +95,29 @@ final class StateWalk {
     }
 
     private void act(String name) throws IOException {
-        int dice = random.nextInt(100);
-        if (dice < 10) {
+        int roll = random.nextInt(100);
+        if (roll < 10) {
             count("failed actions");
             throw new IOException(name);
         }
-        if (dice < 20) {
+        if (roll < 20) {
             isLate |= true;
             time.advance(TIMEOUT);
-        } else if (dice < 30) {
-            ask(random.nextInt(EVENTS));
+        } else if (roll < 30) {
+            fireNested(random.nextInt(EVENTS));
         }
-        done.push(name);
+        appliedActions.push(name);
     }
 
     private void undo(String name) {
         count("undone");
-        if (!name.equals(done.peek())) {
-            throw violation(name + " is undone before " + done);
+        if (!name.equals(appliedActions.peek())) {
+            throw violation(name + " is undone before " + appliedActions);
         }
-        done.pop();
+        appliedActions.pop();
     }
 
-    private void ask(int event) {
+    private void fireNested(int event) {
         try {
             TransitionStatus status = machine.fire(event).status();
             if (status != TransitionStatus.DEFERRED) {
@@ -139,8 +139,8 @@ final class StateWalk {
         int state = machine.state();
         long version = machine.version();
         int before = machine.history().size();
-        List<String> outstanding = List.copyOf(done);
-        told.clear();
+        List<String> outstanding = List.copyOf(appliedActions);
+        notifications.clear();
         isLate = false;
         TransitionResult<Integer> result;
         try {
@@ -161,8 +161,8 @@ final class StateWalk {
             if (records.size() > 1) {
                 throw violation("a transition requested by a failed action was executed: " + records);
             }
-            if (machine.state() != state || machine.version() != version || !outstanding.equals(List.copyOf(done))) {
-                throw violation("effects remain after " + result + ": " + done + " instead of " + outstanding);
+            if (machine.state() != state || machine.version() != version || !outstanding.equals(List.copyOf(appliedActions))) {
+                throw violation("effects remain after " + result + ": " + appliedActions + " instead of " + outstanding);
             }
         } else if (records.size() == 1 && isLate) {
             throw violation(result + " although the timeout had expired");
@@ -177,25 +177,25 @@ final class StateWalk {
     private void check(List<TransitionRecord<Integer>> records, long from) {
         long version = from;
         List<String> changes = new ArrayList<>();
-        for (TransitionRecord<Integer> each : records) {
-            if (each.status() == TransitionStatus.COMMITTED) {
+        for (TransitionRecord<Integer> item : records) {
+            if (item.status() == TransitionStatus.COMMITTED) {
                 version++;
-                changes.add(each.from() + " > " + each.to());
+                changes.add(item.from() + " > " + item.to());
             }
-            if (each.version() != version) {
+            if (item.version() != version) {
                 throw violation("version " + version + " is missing in " + records);
             }
         }
-        if (!changes.equals(told)) {
-            throw violation("listeners received " + told + ", but the history is " + changes);
+        if (!changes.equals(notifications)) {
+            throw violation("listeners received " + notifications + ", but the history is " + changes);
         }
     }
 
-    private void count(String what) {
-        counts.merge(what, 1L, Long::sum);
+    private void count(String text) {
+        counts.merge(text, 1L, Long::sum);
     }
 
-    private AssertionError violation(String what) {
-        return new AssertionError("Seed " + seed + ": " + what);
+    private AssertionError violation(String text) {
+        return new AssertionError("Seed " + seed + ": " + text);
     }
 }

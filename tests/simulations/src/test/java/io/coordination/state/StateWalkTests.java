@@ -13,16 +13,16 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class StateWalkTests {
 
-    private static final int MOST = 100;
+    private static final int MAX_SEEDS = 100;
 
     @Test
-    void transitionsHappenWholeOrNotAtAll() {
+    void transitionsAreAtomic() {
         long seeds = Long.getLong("walk.seeds", 1_000);
         Map<String, Long> counts = new TreeMap<>();
         for (long seed = 0; seed < seeds; seed++) {
             StateWalk walk = new StateWalk(seed);
             walk.run();
-            walk.counts.forEach((what, count) -> counts.merge(what, count, Long::sum));
+            walk.counts.forEach((event, count) -> counts.merge(event, count, Long::sum));
         }
         System.out.println("state walks: " + seeds + " seeds, " + counts);
         assertThat(counts)
@@ -39,8 +39,8 @@ class StateWalkTests {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutations")
-    void aWeakenedRuleIsNoticed(Mutation mutation) {
-        mutation.assertNoticedWithin(MOST, seed -> new StateWalk(seed).run());
+    void weakenedRuleIsDetected(Mutation mutation) {
+        mutation.assertDetectedWithin(MAX_SEEDS, seed -> new StateWalk(seed).run());
     }
 
     static Stream<Mutation> mutations() {
@@ -51,7 +51,7 @@ class StateWalkTests {
                         Mutant.of(
                                 StateMachine.class,
                                 "boolean cannotFail",
-                                "if (!chosen.isInternal()) present = new Present<>(chosen.to(), from.version() + 1); $0")),
+                                "if (!chosen.isInternal()) current = new VersionedState<>(chosen.to(), from.version() + 1); $0")),
                 new Mutation(
                         "actions are undone in forward order",
                         ".* effects remain after .*",
@@ -59,7 +59,7 @@ class StateWalkTests {
                 new Mutation(
                         "transitions requested by failed actions are still executed",
                         ".* a transition requested by a failed action was executed.*",
-                        Mutant.of(StateMachine.class, "rejectWithin(before);", "")),
+                        Mutant.of(StateMachine.class, "rejectDeferred(before);", "")),
                 new Mutation(
                         "the timeout is ignored",
                         ".* although the timeout had expired",

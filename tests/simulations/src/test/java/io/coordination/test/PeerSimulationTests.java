@@ -21,7 +21,7 @@ class PeerSimulationTests {
             List.of("CLOCK_RATES", "WALL_CLOCKS", "BOTH_CLOCKS_LIE", "TWO_LIVE_PROCESSES", "FRESH_WITH_SURVIVOR");
 
     @Test
-    void whateverGoesWrongOneHoldsAndAfterwardsEverybodyIsServed() {
+    void faultsPreserveExclusionAndAllWaitersAreServed() {
         Map<String, Integer> counts = new TreeMap<>();
         for (long seed = 0; seed < SEEDS; seed++) {
             PeerSimulation simulation = new PeerSimulation(seed, false);
@@ -31,7 +31,7 @@ class PeerSimulationTests {
                 throw new AssertionError(
                         "seed " + seed + ": " + violation.getMessage() + "\n" + traceOf(seed), violation);
             }
-            simulation.counts().forEach((what, count) -> counts.merge(what, count, Integer::sum));
+            simulation.counts().forEach((event, count) -> counts.merge(event, count, Integer::sum));
         }
         System.out.println(counts);
         assertThat(counts.get("grants")).isGreaterThan(SEEDS * 20);
@@ -47,7 +47,7 @@ class PeerSimulationTests {
     }
 
     @Test
-    void theSameSeedGivesTheSameTrace() {
+    void sameSeedProducesTheSameTrace() {
         for (long seed = 0; seed < 3; seed++) {
             assertThat(traceOf(seed)).isNotEmpty().isEqualTo(traceOf(seed));
         }

@@ -26,26 +26,26 @@ import org.w3c.dom.Node;
  */
 class DependenciesTests {
 
-    private static final String PASSED_ON =
+    private static final String TRANSITIVE_DEPENDENCIES =
             "/project/dependencies/dependency[not(optional = 'true') and (not(scope) or scope = 'compile')]";
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("io.coordination.compatibility.api.Released#all")
-    void eachModuleBringsTheLibrariesThatItBrought(Released release) throws Exception {
-        List<String> lost = new ArrayList<>();
+    void modulesKeepTheirTransitiveDependencies(Released release) throws Exception {
+        List<String> missing = new ArrayList<>();
         for (Path jar : release.jars()) {
             String module = jar.getFileName().toString().replace(".jar", "");
             try (FileSystem content = FileSystems.newFileSystem(jar)) {
                 Set<String> released =
-                        dependencies(content.getPath("META-INF/maven/io.coordination", module), PASSED_ON);
+                        dependencies(content.getPath("META-INF/maven/io.coordination", module), TRANSITIVE_DEPENDENCIES);
                 assertThat(released).as("dependencies of %s", jar).isNotEmpty();
-                released.removeAll(dependencies(Path.of("../..", module), PASSED_ON + "[not(exclusions)]"));
+                released.removeAll(dependencies(Path.of("../..", module), TRANSITIVE_DEPENDENCIES + "[not(exclusions)]"));
                 released.forEach(
-                        library -> lost.add(
+                        library -> missing.add(
                                 module + " " + release + " exposed " + library + " to its users, so their programs may need it." + " Keep it in the compile scope, not optional, and without exclusions."));
             }
         }
-        assertThat(lost).withFailMessage(() -> String.join("\n", lost)).isEmpty();
+        assertThat(missing).withFailMessage(() -> String.join("\n", missing)).isEmpty();
     }
 
     private static Set<String> dependencies(Path folder, String query) throws Exception {

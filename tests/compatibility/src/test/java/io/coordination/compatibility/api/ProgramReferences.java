@@ -32,12 +32,12 @@ final class ProgramReferences extends TreePathScanner<Void, Void> {
         this.overrides = new Overrides(analyzed);
     }
 
-    boolean contain(Element element) {
+    boolean contains(Element element) {
         return found.contains(element);
     }
 
     @Override
-    public Void scan(Tree tree, Void nothing) {
+    public Void scan(Tree tree, Void unused) {
         if (tree != null && getCurrentPath() != null) {
             TreePath path = new TreePath(getCurrentPath(), tree);
             Element named = trees.getElement(path);

@@ -87,12 +87,12 @@ record Released(String name) {
 
     /** Returns the test class path, with the released jars in place of the current build. */
     List<Path> classPath() {
-        Set<Path> today = Stream.of(ProcessId.class, VirtualTime.class, WithLock.class)
+        Set<Path> current = Stream.of(ProcessId.class, VirtualTime.class, WithLock.class)
                 .map(Released::location)
                 .collect(Collectors.toSet());
         Stream<Path> others = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
                 .map(Path::of)
-                .filter(entry -> !today.contains(entry));
+                .filter(entry -> !current.contains(entry));
         return Stream.concat(jars().stream(), others).toList();
     }
 

@@ -32,7 +32,7 @@ record ReleasedCompilation(List<String> unused) {
                     null, files, problems, options, null, files.getJavaFileObjectsFromPaths(release.programSources()));
             var units = task.parse();
             task.analyze();
-            requireNone(problems, release);
+            requireNoErrors(problems, release);
             ProgramReferences references = new ProgramReferences(task);
             references.scan(units, null);
             List<String> unused = UnusedMembers.find(task, references, release);
@@ -41,7 +41,7 @@ record ReleasedCompilation(List<String> unused) {
         }
     }
 
-    private static void requireNone(DiagnosticCollector<JavaFileObject> problems, Released release) {
+    private static void requireNoErrors(DiagnosticCollector<JavaFileObject> problems, Released release) {
         String errors = problems.getDiagnostics().stream()
                 .filter(problem -> problem.getKind() == Diagnostic.Kind.ERROR)
                 .map(Object::toString)

@@ -53,22 +53,22 @@ class ReleasedProgramTests {
     }
 
     @Test
-    void theProgramUsesEverythingThatIsPublic() {
+    void programUsesTheWholePublicApi() {
         assertThat(compilation.unused())
                 .withFailMessage(() -> "The program does not use these members of " + release + ":\n" + String.join("\n", compilation.unused()) + "\nUse them in a suitable test in the package " + release.programPackage() + ", or they could break unnoticed.")
                 .isEmpty();
     }
 
     @Test
-    void theProgramRunsWithoutBeingCompiledAgain() throws Exception {
+    void programRunsWithoutRecompilation() throws Exception {
         SummaryGeneratingListener summary = new SummaryGeneratingListener();
         Thread thread = Thread.currentThread();
-        ClassLoader before = thread.getContextClassLoader();
-        try (ProgramLoader program = new ProgramLoader(classes, before)) {
+        ClassLoader originalLoader = thread.getContextClassLoader();
+        try (ProgramLoader program = new ProgramLoader(classes, originalLoader)) {
             thread.setContextClassLoader(program);
             LauncherFactory.create().execute(allTests(program), summary);
         } finally {
-            thread.setContextClassLoader(before);
+            thread.setContextClassLoader(originalLoader);
         }
         assertThat(summary.getSummary().getTestsFoundCount()).isPositive();
         assertThat(summary.getSummary().getFailures())
@@ -103,8 +103,8 @@ class ReleasedProgramTests {
      */
     private static final class ProgramLoader extends URLClassLoader {
 
-        ProgramLoader(Path classes, ClassLoader others) throws MalformedURLException {
-            super(new URL[] {classes.toUri().toURL()}, others);
+        ProgramLoader(Path classes, ClassLoader parent) throws MalformedURLException {
+            super(new URL[] {classes.toUri().toURL()}, parent);
         }
 
         @Override

@@ -13,7 +13,7 @@ import javax.lang.model.element.TypeElement;
 /** Finds the public types and members of a release that a program does not use. */
 final class UnusedMembers {
 
-    private static final Set<String> OF_EVERY_ENUM = Set.of("values", "valueOf");
+    private static final Set<String> IMPLICIT_ENUM_METHODS = Set.of("values", "valueOf");
 
     private final List<String> names = new ArrayList<>();
     private final ProgramReferences used;
@@ -26,27 +26,27 @@ final class UnusedMembers {
 
     static List<String> find(JavacTask analyzed, ProgramReferences used, Released release) {
         UnusedMembers unused = new UnusedMembers(analyzed, used);
-        release.types().forEach(name -> unused.look(analyzed.getElements().getTypeElement(name)));
+        release.types().forEach(name -> unused.inspect(analyzed.getElements().getTypeElement(name)));
         return unused.names;
     }
 
-    private void look(TypeElement type) {
-        if (!isPromised(type)) {
+    private void inspect(TypeElement type) {
+        if (!isPublicApi(type)) {
             return;
         }
-        if (!used.contain(type)) {
+        if (!used.contains(type)) {
             names.add(type.toString());
         }
         for (Element member : type.getEnclosedElements()) {
             if (member instanceof TypeElement nested) {
-                look(nested);
-            } else if (isPromised(member) && !used.contain(member) && !isInherited(member, type)) {
+                inspect(nested);
+            } else if (isPublicApi(member) && !used.contains(member) && !isInherited(member, type)) {
                 names.add(type + "." + member);
             }
         }
     }
 
-    private static boolean isPromised(Element element) {
+    private static boolean isPublicApi(Element element) {
         Set<Modifier> modifiers = element.getModifiers();
         return (modifiers.contains(Modifier.PUBLIC) || modifiers.contains(Modifier.PROTECTED))
                 && element.getKind() != ElementKind.RECORD_COMPONENT
@@ -58,6 +58,6 @@ final class UnusedMembers {
         return member instanceof ExecutableElement method
                 && (!overrides.of(method).isEmpty()
                         || type.getKind() == ElementKind.ENUM
-                                && OF_EVERY_ENUM.contains(method.getSimpleName().toString()));
+                                && IMPLICIT_ENUM_METHODS.contains(method.getSimpleName().toString()));
     }
 }

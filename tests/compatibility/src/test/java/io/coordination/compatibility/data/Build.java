@@ -22,7 +22,7 @@ record Build(String name, ClassLoader classes, String application) {
 
     static final String APPLICATION = "box-office";
 
-    static final Build TODAY = new Build("current build", Build.class.getClassLoader(), APPLICATION);
+    static final Build CURRENT = new Build("current build", Build.class.getClassLoader(), APPLICATION);
 
     /** Returns a build that uses the jars of a release. All other libraries come from this module. */
     static Build released(String release, String application) throws IOException {
@@ -53,7 +53,7 @@ record Build(String name, ClassLoader classes, String application) {
     @Nullable
     Object call(Class<?> type, String name, Object... arguments) throws Exception {
         Thread thread = Thread.currentThread();
-        ClassLoader usual = thread.getContextClassLoader();
+        ClassLoader original = thread.getContextClassLoader();
         // Spring loads the Redis scripts and the auto-configurations through the context class loader
         thread.setContextClassLoader(classes);
         try {
@@ -66,7 +66,7 @@ record Build(String name, ClassLoader classes, String application) {
         } catch (InvocationTargetException failed) {
             throw new AssertionError(failed.getCause().getMessage(), failed.getCause());
         } finally {
-            thread.setContextClassLoader(usual);
+            thread.setContextClassLoader(original);
         }
     }
 
@@ -101,13 +101,13 @@ record Build(String name, ClassLoader classes, String application) {
         /** Hides the current build's lists of auto-configurations and factories. */
         @Override
         public Enumeration<URL> getResources(String name) throws IOException {
-            String todaysStarter = JobTable.class
+            String currentStarter = JobTable.class
                     .getProtectionDomain()
                     .getCodeSource()
                     .getLocation()
                     .getPath();
             return Collections.enumeration(Collections.list(super.getResources(name)).stream()
-                    .filter(url -> !url.getPath().contains(todaysStarter))
+                    .filter(url -> !url.getPath().contains(currentStarter))
                     .toList());
         }
     }

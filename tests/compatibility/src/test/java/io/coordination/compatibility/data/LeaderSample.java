@@ -32,7 +32,7 @@ final class LeaderSample {
 
     static void isFollowed(Product product) throws Exception {
         BlockingLeaseStore leases = product.leases();
-        long before = LockSamples.endHeld(leases, LEADER);
+        long previousTokenBase = LockSamples.endHeld(leases, LEADER);
         SystemTimeSource time = new SystemTimeSource();
         try (SystemScheduler scheduler = new SystemScheduler(time);
                 ThreadedLeaseStore store =
@@ -46,8 +46,8 @@ final class LeaderSample {
             await().until(() -> next.isLeader(GROUP));
             assertThat(next.leadership(GROUP).orElseThrow().term().value())
                     .as("term of the next leader")
-                    .isGreaterThan(before * FencingToken.BLOCK);
-            assertThat(LockSamples.ask(leases, LEADER))
+                    .isGreaterThan(previousTokenBase * FencingToken.BLOCK);
+            assertThat(LockSamples.requestAsOtherInstance(leases, LEADER))
                     .as("response to another instance that requests " + LEADER)
                     .isInstanceOf(Busy.class);
         }

@@ -36,8 +36,8 @@ final class LockSamples {
             Resource.of("Sitz für 界 🔑", "'1'; -- \"\\\" %_:{}?"),
             Resource.of("n".repeat(200), "ä".repeat(312)));
 
-    private static final Resource WAITED_FOR = Resource.of("queue", "1");
-    private static final Resource OF_BOTH = Resource.named("backup");
+    private static final Resource CONTENDED = Resource.of("queue", "1");
+    private static final Resource IN_BOTH_APPLICATIONS = Resource.named("backup");
     private static final Resource EXPIRED = Resource.of("expired", "1");
 
     private static final Ticket FIRST = new Ticket(1_783_000_000_000_001L, BOX_A);
@@ -63,14 +63,14 @@ final class LockSamples {
     }
 
     static void holdInBoth(Product product) throws Exception {
-        hold(product.leases(), OF_BOTH);
-        granted(otherApplication(product), request(OF_BOTH, THIRD, FOR_A_CENTURY));
+        hold(product.leases(), IN_BOTH_APPLICATIONS);
+        granted(otherApplication(product), request(IN_BOTH_APPLICATIONS, THIRD, FOR_A_CENTURY));
     }
 
     static void areHeldInBoth(Product product) throws Exception {
-        endHeld(product.leases(), OF_BOTH);
-        assertThat(otherApplication(product).renew(request(OF_BOTH, THIRD, FOR_A_CENTURY)))
-                .as("renewal of " + OF_BOTH + " in the other application")
+        endHeld(product.leases(), IN_BOTH_APPLICATIONS);
+        assertThat(otherApplication(product).renew(request(IN_BOTH_APPLICATIONS, THIRD, FOR_A_CENTURY)))
+                .as("renewal of " + IN_BOTH_APPLICATIONS + " in the other application")
                 .isInstanceOf(Renewed.class);
     }
 
@@ -80,21 +80,21 @@ final class LockSamples {
 
     static void queue(Product product) throws Exception {
         BlockingLeaseStore leases = product.leases();
-        hold(leases, WAITED_FOR);
+        hold(leases, CONTENDED);
         for (Ticket waiting : List.of(SECOND, THIRD)) {
-            assertThat(leases.acquire(request(WAITED_FOR, waiting, FOR_A_CENTURY)))
+            assertThat(leases.acquire(request(CONTENDED, waiting, FOR_A_CENTURY)))
                     .isInstanceOf(Busy.class);
         }
     }
 
     static void areQueued(Product product) throws Exception {
         BlockingLeaseStore leases = product.leases();
-        LeaseRequest holder = request(WAITED_FOR, FIRST, FOR_A_CENTURY);
+        LeaseRequest holder = request(CONTENDED, FIRST, FOR_A_CENTURY);
         assertThat(leases.renew(holder))
                 .as("renewal of a lock for which others wait")
                 .isEqualTo(new Renewed(holder.sentAt(), true));
-        leases.release(WAITED_FOR, FIRST);
-        granted(leases, request(WAITED_FOR, SECOND, FOR_A_CENTURY));
+        leases.release(CONTENDED, FIRST);
+        granted(leases, request(CONTENDED, SECOND, FOR_A_CENTURY));
     }
 
     static void expire(Product product) throws Exception {
@@ -121,7 +121,7 @@ final class LockSamples {
     static long endHeld(BlockingLeaseStore leases, Resource resource) throws Exception {
         LeaseRequest holder = request(resource, FIRST, FOR_A_CENTURY);
         assertThat(leases.renew(holder)).as("renewal of " + resource).isEqualTo(new Renewed(holder.sentAt(), false));
-        AcquireAnswer other = ask(leases, resource);
+        AcquireAnswer other = requestAsOtherInstance(leases, resource);
         leases.release(resource, SECOND);
         long token = granted(leases, holder);
         assertThat(other)
@@ -135,7 +135,7 @@ final class LockSamples {
     }
 
     /** Returns the response that another instance gets when it requests the lock. */
-    static AcquireAnswer ask(BlockingLeaseStore leases, Resource resource) throws Exception {
+    static AcquireAnswer requestAsOtherInstance(BlockingLeaseStore leases, Resource resource) throws Exception {
         return leases.acquire(request(resource, SECOND, FOR_A_CENTURY));
     }
 

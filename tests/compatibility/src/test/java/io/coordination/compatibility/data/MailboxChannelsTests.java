@@ -25,7 +25,7 @@ class MailboxChannelsTests {
     private final List<String> received = new CopyOnWriteArrayList<>();
 
     @Test
-    void postgresNotifiesTheChannelOfTheAddress() throws Exception {
+    void postgresUsesReleasedChannelName() throws Exception {
         DataSource database = (DataSource) StoreKind.POSTGRESQL.create().connections();
         try (PostgresWakeUps wakeUps = new PostgresWakeUps(database, BOX_A, Duration.ofSeconds(30))) {
             assertArrives(
@@ -36,7 +36,7 @@ class MailboxChannelsTests {
     }
 
     @Test
-    void redisPublishesToTheChannelOfTheAddress() throws Exception {
+    void redisUsesReleasedChannelName() throws Exception {
         var redis = (RedisConnectionFactory) StoreKind.REDIS.create().connections();
         RedisMailbox mailbox = new RedisMailbox(redis, "coordination:box-office");
         mailbox.start();

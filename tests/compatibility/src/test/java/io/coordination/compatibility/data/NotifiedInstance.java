@@ -25,22 +25,22 @@ final class NotifiedInstance implements AutoCloseable {
 
     static final String KEY = "ada-lovelace-4711";
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Resource ACCOUNT = Resource.of("account", KEY);
 
     private final PostgresWakeUps postgres;
     private final JdbcLeaseStore store;
     private final LeaseRequest request;
-    private final Set<Resource> heard = ConcurrentHashMap.newKeySet();
+    private final Set<Resource> received = ConcurrentHashMap.newKeySet();
 
     NotifiedInstance(DataSource database, String application, long ticket) {
         ProcessId self = new ProcessId("box-" + ticket, 1);
-        postgres = new PostgresWakeUps(database, self, PATIENCE);
+        postgres = new PostgresWakeUps(database, self, TIMEOUT);
         store = new JdbcLeaseStore(
-                database, new Product(database, application).lockTable(), PATIENCE, postgres.wakeUps());
+                database, new Product(database, application).lockTable(), TIMEOUT, postgres.wakeUps());
         request = new LeaseRequest(
                 ACCOUNT, new Ticket(ticket, self), Duration.ofHours(1), new Holder(self, "main"), new Moment(0, 0));
-        Object unused = postgres.wakeUps().subscribe(heard::add);
+        Object unused = postgres.wakeUps().subscribe(received::add);
         awaitNotifications();
     }
 
@@ -55,15 +55,15 @@ final class NotifiedInstance implements AutoCloseable {
     /** Returns whether a wake-up for the lock has arrived since the last call. */
     boolean wasWoken() {
         awaitNotifications();
-        return heard.remove(ACCOUNT);
+        return received.remove(ACCOUNT);
     }
 
     /** Notifications keep their order, so all earlier ones have arrived once a marker has. */
     private void awaitNotifications() {
         Resource marker = Resource.of("marker", UUID.randomUUID().toString());
-        Awaitility.await().atMost(PATIENCE).pollInterval(Duration.ofMillis(10)).until(() -> {
+        Awaitility.await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(10)).until(() -> {
             postgres.wakeUps().free(marker);
-            return heard.contains(marker);
+            return received.contains(marker);
         });
     }
 

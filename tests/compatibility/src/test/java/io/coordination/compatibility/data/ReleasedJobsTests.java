@@ -40,36 +40,36 @@ class ReleasedJobsTests {
 
     @ParameterizedTest
     @EnumSource(names = {"POSTGRESQL", "REDIS"})
-    void aReleasedInstanceAndTodaysNeverRunAJobAtTheSameTime(StoreKind kind) throws Exception {
+    void releasedAndCurrentInstancesNeverOverlap(StoreKind kind) throws Exception {
         Store store = kind.create();
         store.createTables(released);
-        store.createTables(Build.TODAY);
+        store.createTables(Build.CURRENT);
 
-        ScheduledJobs jobs = assertRunsTakeTurns(store);
+        ScheduledJobs jobs = assertRunsAlternate(store);
 
         assertThat(jobs.warning()).isEmpty();
     }
 
     @Test
-    void theReleasedTablesAloneKeepAJobRunning() throws Exception {
+    void jobKeepsRunningWithOnlyReleasedTables() throws Exception {
         Store store = StoreKind.POSTGRESQL.create();
         store.createTables(released);
 
-        ScheduledJobs jobs = assertRunsTakeTurns(store);
+        ScheduledJobs jobs = assertRunsAlternate(store);
 
         assertThat(jobs.warning()).get().asString().contains("R__coordination_tables.sql");
     }
 
     /** Returns the jobs of the instance on the current build. */
-    private ScheduledJobs assertRunsTakeTurns(Store store) throws Exception {
+    private ScheduledJobs assertRunsAlternate(Store store) throws Exception {
         Job old = new Job();
-        Job today = new Job();
+        Job current = new Job();
         start(released, store, old);
-        ScheduledJobs jobs = start(Build.TODAY, store, today).getBean(ScheduledJobs.class);
+        ScheduledJobs jobs = start(Build.CURRENT, store, current).getBean(ScheduledJobs.class);
 
-        assertWaitsFor(old, today);
-        assertWaitsFor(today, old);
-        assertWaitsFor(old, today);
+        assertWaitsFor(old, current);
+        assertWaitsFor(current, old);
+        assertWaitsFor(old, current);
 
         assertThat(jobs.histories().get("invoices")).anyMatch(run -> run.outcome() == JobRun.Outcome.SUCCEEDED);
         return jobs;

@@ -46,7 +46,7 @@ class ReleasedWakeUpsTests {
     }
 
     @AfterEach
-    void noInstanceHasWarned() throws Exception {
+    void assertNoInstanceLoggedWarning() throws Exception {
         for (AutoCloseable instance : instances) {
             instance.close();
         }
@@ -55,19 +55,19 @@ class ReleasedWakeUpsTests {
     }
 
     @Test
-    void aReleasedWaiterAndTodaysHolderWakeEachOther() throws Exception {
-        assertWakeEachOther(start(Build.TODAY), start(released));
+    void releasedWaiterAndCurrentHolderWakeEachOther() throws Exception {
+        assertWakeEachOther(start(Build.CURRENT), start(released));
     }
 
     @Test
-    void todaysWaiterAndAReleasedHolderWakeEachOther() throws Exception {
-        assertWakeEachOther(start(released), start(Build.TODAY));
+    void currentWaiterAndReleasedHolderWakeEachOther() throws Exception {
+        assertWakeEachOther(start(released), start(Build.CURRENT));
     }
 
     @Test
-    void aReleasedWaiterBehindTodaysIsWoken() throws Exception {
-        Instance holder = start(Build.TODAY);
-        Instance first = start(Build.TODAY);
+    void releasedWaiterBehindCurrentWaiterIsWoken() throws Exception {
+        Instance holder = start(Build.CURRENT);
+        Instance first = start(Build.CURRENT);
         Instance second = start(released);
         queueUp(holder, first, second);
 
@@ -81,10 +81,10 @@ class ReleasedWakeUpsTests {
     }
 
     @Test
-    void aReleasedWaiterBeforeTodaysQueueIsWoken() throws Exception {
-        Instance holder = start(Build.TODAY);
+    void releasedWaiterAheadOfCurrentWaiterIsWoken() throws Exception {
+        Instance holder = start(Build.CURRENT);
         Instance first = start(released);
-        Instance second = start(Build.TODAY);
+        Instance second = start(Build.CURRENT);
         queueUp(holder, first, second);
 
         assertHandsOver(holder, first);
@@ -92,12 +92,12 @@ class ReleasedWakeUpsTests {
     }
 
     @Test
-    void aReleasedInstanceThatDoesNotWantTheLockCausesNoClearName() throws Exception {
+    void idleReleasedInstanceDoesNotDisableEncryption() throws Exception {
         Instance idle = start(released);
-        Instance holder = start(Build.TODAY);
-        Instance waiter = start(Build.TODAY);
-        try (Connection listening = database.getConnection();
-                Statement statement = listening.createStatement()) {
+        Instance holder = start(Build.CURRENT);
+        Instance waiter = start(Build.CURRENT);
+        try (Connection connection = database.getConnection();
+                Statement statement = connection.createStatement()) {
             statement.execute("listen coordination_lock");
 
             assertWakeEachOther(holder, waiter);
@@ -105,7 +105,7 @@ class ReleasedWakeUpsTests {
             assertThat(idle.wasWoken()).isFalse();
             // The response to a statement delivers all earlier notifications
             statement.execute("select 1");
-            assertThat(Stream.of(listening.unwrap(PGConnection.class).getNotifications())
+            assertThat(Stream.of(connection.unwrap(PGConnection.class).getNotifications())
                             .map(PGNotification::getParameter))
                     .isNotEmpty()
                     .noneMatch(text -> text.contains(NotifiedInstance.KEY));
@@ -145,18 +145,18 @@ class ReleasedWakeUpsTests {
     }
 
     /** Wraps a {@link NotifiedInstance} from any class loader. */
-    private record Instance(Object loaded) {
+    private record Instance(Object target) {
 
         boolean acquire() {
-            return Boolean.TRUE.equals(ReflectionTestUtils.invokeMethod(loaded, "acquire"));
+            return Boolean.TRUE.equals(ReflectionTestUtils.invokeMethod(target, "acquire"));
         }
 
         void release() {
-            ReflectionTestUtils.invokeMethod(loaded, "release");
+            ReflectionTestUtils.invokeMethod(target, "release");
         }
 
         boolean wasWoken() {
-            return Boolean.TRUE.equals(ReflectionTestUtils.invokeMethod(loaded, "wasWoken"));
+            return Boolean.TRUE.equals(ReflectionTestUtils.invokeMethod(target, "wasWoken"));
         }
     }
 }

@@ -15,10 +15,10 @@ enum Sample {
     QUEUE("A lock with waiters", LockSamples::queue, LockSamples::areQueued),
     EXPIRED_LOCK("An expired lock", LockSamples::expire, LockSamples::isExpired),
     LEADER("The lock of a leader", LeaderSample::lead, LeaderSample::isFollowed),
-    STATE("A state", StateSamples::change, StateSamples::goesOn),
+    STATE("A state", StateSamples::change, StateSamples::acceptsNextChange),
     LABELLED_STATE("A state that prints as a label", StateSamples::pack, StateSamples::isPacked),
-    BEGUN("A transition of a running instance", StateSamples::begin, StateSamples::isLeftAlone),
-    ABANDONED("A transition of a killed instance", StateSamples::abandon, StateSamples::isUndone),
+    BEGUN("A transition of a running instance", StateSamples::begin, StateSamples::isStillPending),
+    ABANDONED("A transition of a killed instance", StateSamples::abandon, StateSamples::isRolledBack),
     FENCE("A token of the guard", FenceSample::check, FenceSample::isKept, DataSource.class),
     INBOX("A handled message", InboxSample::handle, InboxSample::isKept, DataSource.class),
     NODE("The persistent data of an instance", NodeSample::store, NodeSample::isKept, Path.class),
@@ -56,23 +56,23 @@ enum Sample {
             DataSource.class,
             RedisConnectionFactory.class);
 
-    private final String what;
+    private final String description;
     private final int firstFormat;
     private final Step write;
     private final Step check;
     private final List<Class<?>> stores;
 
-    Sample(String what, Step write, Step check) {
-        this(what, write, check, DataSource.class, RedisConnectionFactory.class);
+    Sample(String description, Step write, Step check) {
+        this(description, write, check, DataSource.class, RedisConnectionFactory.class);
     }
 
-    Sample(String what, Step write, Step check, Class<?>... stores) {
-        this(what, 1, write, check, stores);
+    Sample(String description, Step write, Step check, Class<?>... stores) {
+        this(description, 1, write, check, stores);
     }
 
     /** @param stores the supported types of {@link Store#connections()} */
-    Sample(String what, int firstFormat, Step write, Step check, Class<?>... stores) {
-        this.what = what;
+    Sample(String description, int firstFormat, Step write, Step check, Class<?>... stores) {
+        this.description = description;
         this.firstFormat = firstFormat;
         this.write = write;
         this.check = check;
@@ -105,6 +105,6 @@ enum Sample {
 
     @Override
     public String toString() {
-        return what;
+        return description;
     }
 }

@@ -89,7 +89,7 @@ final class StateSamples {
         assertThat(fireUnderLock(product, Event.PAY, PAID_AT)).isEqualTo(TransitionStatus.COMMITTED);
     }
 
-    static void goesOn(Product product) throws Exception {
+    static void acceptsNextChange(Product product) throws Exception {
         StoredState before = load(product, PAID);
         assertThat(fireUnderLock(product, Event.PRINT, PAID_AT - 1))
                 .as("change under an older token")
@@ -104,10 +104,10 @@ final class StateSamples {
     }
 
     static void begin(Product product) throws Exception {
-        beginToPrint(product, BEGUN, LockSamples.FOR_A_CENTURY);
+        startPrinting(product, BEGUN, LockSamples.FOR_A_CENTURY);
     }
 
-    static void isLeftAlone(Product product) throws Exception {
+    static void isStillPending(Product product) throws Exception {
         try (StateManagers managers = StateManagers.create()) {
             AtomicStateManager<Order, Event> order =
                     new SharedStates(managers, product.states()).of(orders(print -> {}, undo -> {}), BEGUN);
@@ -119,16 +119,16 @@ final class StateSamples {
     }
 
     static void abandon(Product product) throws Exception {
-        beginToPrint(product, ABANDONED, LockSamples.UNTIL_HALF_A_CENTURY_AGO);
+        startPrinting(product, ABANDONED, LockSamples.UNTIL_HALF_A_CENTURY_AGO);
     }
 
-    static void isUndone(Product product) throws Exception {
-        AtomicInteger undone = new AtomicInteger();
+    static void isRolledBack(Product product) throws Exception {
+        AtomicInteger rollbacks = new AtomicInteger();
         try (StateManagers managers = StateManagers.create()) {
             AtomicStateManager<Order, Event> order = new SharedStates(managers, product.states())
-                    .of(orders(print -> {}, undo -> undone.incrementAndGet()), ABANDONED);
+                    .of(orders(print -> {}, undo -> rollbacks.incrementAndGet()), ABANDONED);
             assertThat(order.state()).isEqualTo(Order.PAID);
-            assertThat(undone).as("number of rollbacks").hasValue(1);
+            assertThat(rollbacks).as("number of rollbacks").hasValue(1);
             order.fire(Event.PRINT).orThrow();
         }
     }
@@ -138,7 +138,7 @@ final class StateSamples {
      *
      * @param remaining the time until other instances roll the transition back
      */
-    private static void beginToPrint(Product product, String key, Duration left) throws Exception {
+    private static void startPrinting(Product product, String key, Duration remaining) throws Exception {
         AtomicReference<StoredState> printing = new AtomicReference<>();
         try (StateManagers managers = StateManagers.create()) {
             AtomicStateManager<Order, Event> order = new SharedStates(managers, product.states())
@@ -147,7 +147,7 @@ final class StateSamples {
             order.fire(Event.PRINT).orThrow();
         }
         StoredState state = printing.get();
-        Pending pending = new Pending(Objects.requireNonNull(state.pending()).to(), left);
+        Pending pending = new Pending(Objects.requireNonNull(state.pending()).to(), remaining);
         StoredState killed = new StoredState(
                 state.state(),
                 state.version(),

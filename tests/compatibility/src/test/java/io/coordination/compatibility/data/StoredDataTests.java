@@ -21,8 +21,8 @@ class StoredDataTests {
                 Store current = kind.create();
                 current.createTables(format.writer());
                 for (Sample sample : Sample.of(old, format)) {
-                    cases.add(Arguments.of(sample, format.writer(), kind, Build.TODAY, old));
-                    cases.add(Arguments.of(sample, Build.TODAY, kind, format.writer(), current));
+                    cases.add(Arguments.of(sample, format.writer(), kind, Build.CURRENT, old));
+                    cases.add(Arguments.of(sample, Build.CURRENT, kind, format.writer(), current));
                 }
             }
         }
@@ -31,18 +31,18 @@ class StoredDataTests {
 
     @ParameterizedTest(name = "{0} that {1} wrote in {2} is readable by {3}")
     @MethodSource("cases")
-    void dataOpens(Sample sample, Build writer, StoreKind kind, Build reader, Store store) {
+    void dataIsReadable(Sample sample, Build writer, StoreKind kind, Build reader, Store store) {
         try {
-            if (writer.equals(Build.TODAY)) {
+            if (writer.equals(Build.CURRENT)) {
                 // The released version has already created the tables
                 store.createTables(writer);
                 writer.write(sample, store);
             }
             reader.check(sample, store);
-        } catch (Exception | AssertionError broken) {
+        } catch (Exception | AssertionError failure) {
             throw new AssertionError(
-                    sample + " that " + writer + " wrote in " + kind + " cannot be read by " + reader + ": " + broken.getMessage() + "\nThe data of released versions must stay readable, and they must be able to read" + " current data during a rolling update. Keep the column, key or file, or add a" + " migration with a test.",
-                    broken);
+                    sample + " that " + writer + " wrote in " + kind + " cannot be read by " + reader + ": " + failure.getMessage() + "\nThe data of released versions must stay readable, and they must be able to read" + " current data during a rolling update. Keep the column, key or file, or add a" + " migration with a test.",
+                    failure);
         }
     }
 }

@@ -24,7 +24,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
  *
  * @param escapedCharacters the characters that are escaped by doubling in a string literal
  */
-record Tables(DataSource connections, String doubled) implements Store {
+record Tables(DataSource connections, String escapedCharacters) implements Store {
 
     private static final List<String> SCRIPTS = List.of(
             LockTable.SCRIPT,
@@ -35,7 +35,7 @@ record Tables(DataSource connections, String doubled) implements Store {
             MailboxTable.SCRIPT,
             JobTable.SCRIPT);
     private static final Pattern TABLE = Pattern.compile("create table if not exists (\\w+)");
-    private static final String END = ";\n";
+    private static final String STATEMENT_END = ";\n";
 
     @Override
     public void createTables(Build build) throws Exception {
@@ -73,7 +73,7 @@ record Tables(DataSource connections, String doubled) implements Store {
     }
 
     private void run(String sql) {
-        for (String statement : sql.split(END)) {
+        for (String statement : sql.split(STATEMENT_END)) {
             new JdbcTemplate(connections).execute(statement);
         }
     }
@@ -86,13 +86,13 @@ record Tables(DataSource connections, String doubled) implements Store {
                             ? row.getString(i)
                             : quoted(row.getString(i)));
         }
-        return "insert into " + table + " values (" + String.join(", ", values) + ")" + END;
+        return "insert into " + table + " values (" + String.join(", ", values) + ")" + STATEMENT_END;
     }
 
     private String quoted(String text) {
         String quoted = text;
-        for (String each : doubled.split("")) {
-            quoted = quoted.replace(each, each + each);
+        for (String character : escapedCharacters.split("")) {
+            quoted = quoted.replace(character, character + character);
         }
         return "'" + quoted + "'";
     }

@@ -38,14 +38,14 @@ final class BoxOffices implements AutoCloseable {
             WebApplicationType.SERVLET,
             "--coordination.node-id=box-a",
             "--coordination.election.groups.expiry.may-lead=true");
-    private final ConfigurableApplicationContext otherCopy = copy("copy-b", WebApplicationType.NONE);
+    private final ConfigurableApplicationContext otherDiscovered = copy("copy-b", WebApplicationType.NONE);
     private final ConfigurableApplicationContext copy = copy("copy-a", WebApplicationType.SERVLET);
     private final CountDownLatch closing = new CountDownLatch(1);
     private final Lease printer = other.getBean(DistributedLockManager.class).acquire(PRINTER);
 
     BoxOffices() throws InterruptedException {}
 
-    private ConfigurableApplicationContext member(WebApplicationType type, String... own) {
+    private ConfigurableApplicationContext member(WebApplicationType type, String... arguments) {
         return application(type)
                 .properties(
                         "coordination.peers.address=localhost",
@@ -53,7 +53,7 @@ final class BoxOffices implements AutoCloseable {
                         "coordination.peers.workers=false",
                         "coordination.peers.fresh=true",
                         "coordination.operations.concurrency=4")
-                .run(Stream.concat(members.stream(), Stream.of(own)).toArray(String[]::new));
+                .run(Stream.concat(members.stream(), Stream.of(arguments)).toArray(String[]::new));
     }
 
     private static ConfigurableApplicationContext copy(String node, WebApplicationType type) {
@@ -124,6 +124,6 @@ final class BoxOffices implements AutoCloseable {
         busy.close();
         other.close();
         copy.close();
-        otherCopy.close();
+        otherDiscovered.close();
     }
 }

@@ -31,7 +31,7 @@ final class Description {
 
     List<Meter.Id> meters() {
         return Stream.of(application, copy)
-                .flatMap(each -> each.getBean(MeterRegistry.class).getMeters().stream())
+                .flatMap(context -> context.getBean(MeterRegistry.class).getMeters().stream())
                 .map(Meter::getId)
                 .filter(meter -> meter.getName().startsWith("coordination."))
                 .toList();
@@ -42,7 +42,7 @@ final class Description {
         return Stream.of(
                         constant.stream(),
                         endpoints.facts(),
-                        endpoints.orders(),
+                        endpoints.actions(),
                         new Endpoints(copy).facts(),
                         Meters.facts(meters()),
                         application.getBean(Signals.class).facts())

@@ -32,37 +32,37 @@ class DescriptionTests {
     }
 
     @Test
-    void whatApplicationsRelyOnIsStillThere() throws Exception {
+    void releasedFactsStillHold() throws Exception {
         if (RECORD != null) {
-            Release.write(RECORD, settled());
+            Release.write(RECORD, awaitStableFacts());
         }
         List<Release> releases = Release.all();
 
         assertThat(releases).isNotEmpty();
-        SortedSet<Fact> today = new TreeSet<>();
+        SortedSet<Fact> current = new TreeSet<>();
         await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
-            today.addAll(description.facts());
-            assertThat(releases).flatMap(release -> release.brokenBy(today)).isEmpty();
+            current.addAll(description.facts());
+            assertThat(releases).flatMap(release -> release.brokenBy(current)).isEmpty();
         });
     }
 
     @Test
-    void theManualHasTheMetersOfBusyInstancesAndInventsNone() throws IOException {
-        MetersPage.assertHasTheseAndInventsNone(description.meters());
+    void manualListsExactlyTheExistingMeters() throws IOException {
+        MetersPage.assertListsExactlyExistingMeters(description.meters());
     }
 
     /**
      * Waits until the facts stop changing, because members, elections and messages take a moment to report everything.
      */
-    private static SortedSet<Fact> settled() {
+    private static SortedSet<Fact> awaitStableFacts() {
         SortedSet<Fact> last = new TreeSet<>();
         await().atMost(Duration.ofMinutes(1))
                 .pollInterval(Duration.ofSeconds(5))
                 .until(() -> {
-                    SortedSet<Fact> now = description.facts();
-                    boolean isSame = now.equals(last);
+                    SortedSet<Fact> latest = description.facts();
+                    boolean isSame = latest.equals(last);
                     last.clear();
-                    last.addAll(now);
+                    last.addAll(latest);
                     return isSame;
                 });
         return last;

@@ -35,17 +35,17 @@ final class Endpoints {
     Stream<Fact> facts() {
         return Stream.of(
                         parameters(),
-                        Json.fields("endpoint coordination", answer(http.get().uri("/coordination"))),
+                        Json.fields("endpoint coordination", responseOf(http.get().uri("/coordination"))),
                         Json.fields("endpoint coordinationpage", page()),
                         Json.fields(
                                 "health indicator coordination",
-                                answer(http.get().uri("/health/coordination"))))
+                                responseOf(http.get().uri("/health/coordination"))))
                 .flatMap(facts -> facts);
     }
 
     /** Invokes an action on each endpoint that supports actions. */
-    Stream<Fact> orders() throws InterruptedException {
-        JsonNode undoAgain = page().path("problems")
+    Stream<Fact> actions() throws InterruptedException {
+        JsonNode retryRollback = page().path("problems")
                 .valueStream()
                 .map(problem -> problem.path("action"))
                 .filter(action -> action.path("action").asString("").equals("undo-again"))
@@ -53,18 +53,18 @@ final class Endpoints {
                 .orElse(JsonMapper.shared().createObjectNode());
         return Stream.of(
                         Json.fields("endpoint lockrelease", releaseByForce()),
-                        Json.fields("endpoint coordinationpage", post("/coordinationpage", undoAgain)),
+                        Json.fields("endpoint coordinationpage", post("/coordinationpage", retryRollback)),
                         Json.fields("endpoint deadletters", post("/deadletters", Map.of("subscriber", "board"))))
                 .flatMap(facts -> facts);
     }
 
     private JsonNode page() {
-        return answer(http.get().uri("/coordinationpage").accept(MediaType.APPLICATION_JSON));
+        return responseOf(http.get().uri("/coordinationpage").accept(MediaType.APPLICATION_JSON));
     }
 
-    private JsonNode post(String path, Object order) {
-        return answer(
-                http.post().uri(path).contentType(MediaType.APPLICATION_JSON).body(order));
+    private JsonNode post(String path, Object body) {
+        return responseOf(
+                http.post().uri(path).contentType(MediaType.APPLICATION_JSON).body(body));
     }
 
     private Stream<Fact> parameters() {
@@ -93,7 +93,7 @@ final class Endpoints {
     }
 
     /** Error responses also have a body, but it lacks the expected fields. */
-    private static JsonNode answer(RestClient.RequestHeadersSpec<?> request) {
+    private static JsonNode responseOf(RestClient.RequestHeadersSpec<?> request) {
         return request.exchange((sent, response) -> JsonMapper.shared().readTree(response.getBody()));
     }
 }

@@ -9,10 +9,10 @@ package io.coordination.compatibility.description;
  */
 record Fact(String subject, String aspect, String value) implements Comparable<Fact> {
 
-    private static final String BETWEEN = ": ";
+    private static final String SEPARATOR = ": ";
 
     static Fact read(String line) {
-        String[] parts = line.split(BETWEEN, 3);
+        String[] parts = line.split(SEPARATOR, 3);
         return new Fact(parts[0], parts[1], parts[2]);
     }
 
@@ -23,6 +23,6 @@ record Fact(String subject, String aspect, String value) implements Comparable<F
 
     @Override
     public String toString() {
-        return String.join(BETWEEN, subject, aspect, value);
+        return String.join(SEPARATOR, subject, aspect, value);
     }
 }

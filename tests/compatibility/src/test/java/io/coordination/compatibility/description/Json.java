@@ -16,8 +16,8 @@ final class Json {
 
     private Json() {}
 
-    static Stream<Fact> fields(String subject, JsonNode answer) {
-        return answer.propertyStream().flatMap(field -> facts(subject, field.getKey(), field.getValue()));
+    static Stream<Fact> fields(String subject, JsonNode response) {
+        return response.propertyStream().flatMap(field -> facts(subject, field.getKey(), field.getValue()));
     }
 
     private static Stream<Fact> facts(String subject, String path, JsonNode value) {
@@ -31,13 +31,13 @@ final class Json {
         Stream<Fact> inner = value.isArray()
                 ? value.valueStream().flatMap(row -> facts(subject, path + "[]", row))
                 : value.propertyStream()
-                        .flatMap(field -> facts(subject, path + "." + stable(field.getKey()), field.getValue()));
+                        .flatMap(field -> facts(subject, path + "." + stableKey(field.getKey()), field.getValue()));
         return Stream.concat(
                 Stream.of(new Fact(subject, "field " + path, path.endsWith(".thread") ? "text" : kind(value))), inner);
     }
 
     /** Process ids are also used as keys, and differ on every run. */
-    private static String stable(String key) {
+    private static String stableKey(String key) {
         return key.contains("/") ? "*" : key;
     }
 

@@ -20,7 +20,7 @@ final class MetersPage {
 
     private MetersPage() {}
 
-    static void assertHasTheseAndInventsNone(List<Meter.Id> meters) throws IOException {
+    static void assertListsExactlyExistingMeters(List<Meter.Id> meters) throws IOException {
         String page = Files.readString(Path.of("../../docs/meters.md"));
         String code = codeWithMeters();
         List<String> listed = new ArrayList<>(List.of("coordination.operation"));

@@ -14,7 +14,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** Describes the configuration properties as listed in the starter's metadata. */
 final class Properties {
 
-    private static final Pattern MAP_OF_OURS = Pattern.compile("java\\.util\\.Map<java\\.lang\\.String,(io\\..+)>");
+    private static final Pattern MAP_OF_STARTER_TYPE = Pattern.compile("java\\.util\\.Map<java\\.lang\\.String,(io\\..+)>");
     private static final Pattern PACKAGES = Pattern.compile("\\b[a-z]+\\.");
 
     private Properties() {}
@@ -27,12 +27,12 @@ final class Properties {
         return read(metadata).path("properties").valueStream().flatMap(property -> {
             String name = prefix + property.path("name").asString();
             String type = property.path("type").asString();
-            String standard =
+            String defaultValue =
                     property.has("defaultValue") ? property.path("defaultValue").asString() : "none";
             Stream<Fact> facts = Stream.of(
                     new Fact("property " + name, "type", PACKAGES.matcher(type).replaceAll("")),
-                    new Fact("property " + name, "default", standard));
-            Matcher map = MAP_OF_OURS.matcher(type);
+                    new Fact("property " + name, "default", defaultValue));
+            Matcher map = MAP_OF_STARTER_TYPE.matcher(type);
             return map.matches()
                     ? Stream.concat(
                             facts,
@@ -51,7 +51,7 @@ final class Properties {
         URL file = Properties.class
                 .getClassLoader()
                 .resources(metadata)
-                .filter(each -> each.toString().contains(starter))
+                .filter(url -> url.toString().contains(starter))
                 .findFirst()
                 .orElseThrow();
         try (InputStream in = file.openStream()) {

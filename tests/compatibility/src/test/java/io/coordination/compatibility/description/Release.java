@@ -36,23 +36,23 @@ record Release(String name, List<Fact> facts) {
     }
 
     /** Returns one message for each fact that has changed. New facts do not break compatibility. */
-    List<String> brokenBy(Collection<Fact> today) {
+    List<String> brokenBy(Collection<Fact> current) {
         return facts.stream()
-                .filter(fact -> !today.contains(fact))
-                .map(fact -> sentence(fact, today) + ": " + remedy(fact))
+                .filter(fact -> !current.contains(fact))
+                .map(fact -> describe(fact, current) + ": " + remedy(fact))
                 .distinct()
                 .toList();
     }
 
-    private String sentence(Fact lost, Collection<Fact> today) {
+    private String describe(Fact lost, Collection<Fact> current) {
         String subject = "the " + quoted(lost.subject());
-        List<Fact> left = today.stream()
+        List<Fact> remaining = current.stream()
                 .filter(fact -> fact.subject().equals(lost.subject()))
                 .toList();
-        if (left.isEmpty()) {
+        if (remaining.isEmpty()) {
             return "%s of %s is gone".formatted(capitalized(subject), name);
         }
-        String values = left.stream()
+        String values = remaining.stream()
                 .filter(fact -> fact.aspect().equals(lost.aspect()))
                 .map(fact -> "`" + fact.value() + "`")
                 .collect(Collectors.joining(", "));
@@ -79,7 +79,7 @@ record Release(String name, List<Fact> facts) {
         return words.replaceFirst(" (\\S+)$", " `$1`");
     }
 
-    private static String capitalized(String sentence) {
-        return Character.toUpperCase(sentence.charAt(0)) + sentence.substring(1);
+    private static String capitalized(String describe) {
+        return Character.toUpperCase(describe.charAt(0)) + describe.substring(1);
     }
 }

@@ -3,7 +3,7 @@ package io.coordination.test.simulation;
 import static io.coordination.test.simulation.SimulatedCluster.DELAY;
 import static io.coordination.test.simulation.SimulatedCluster.LEASE;
 import static io.coordination.test.simulation.SimulatedCluster.MILLIS;
-import static io.coordination.test.simulation.SimulatedCluster.PATIENT;
+import static io.coordination.test.simulation.SimulatedCluster.LONG_WAIT;
 import static io.coordination.test.simulation.SimulatedCluster.voter;
 import static io.coordination.test.simulation.SimulatedCluster.worker;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -32,25 +32,25 @@ class PeerAvailabilityTests {
 
     @ParameterizedTest
     @CsvSource({"3, 1", "5, 1", "5, 2"})
-    void whileAMinorityIsDownAFreeLockCostsNothingMore(int voters, int down) {
+    void freeLockCostsNoMoreWhileAMinorityIsDown(int voters, int down) {
         SimulatedCluster cluster = SimulatedCluster.of(voters, 2);
         for (int i = 1; i <= down; i++) {
             cluster.crash(voter(i));
         }
-        Want want = cluster.has(worker(1), SEAT);
-        assertThat(want.delays()).isEqualTo(2);
+        TrackedAcquisition request = cluster.acquire(worker(1), SEAT);
+        assertThat(request.delays()).isEqualTo(2);
         assertThat(cluster.sent()).isEqualTo(Map.of("Ask", voters, "Grant", voters - down));
-        cluster.forget();
-        cluster.pass(LEASE.toNanos() / 4);
+        cluster.resetCounts();
+        cluster.advance(LEASE.toNanos() / 4);
         assertThat(cluster.messages())
                 .as("the holder does not retry the unresponsive voters")
                 .isZero();
-        cluster.pass(LEASE.toNanos() / 5);
+        cluster.advance(LEASE.toNanos() / 5);
         assertThat(cluster.sent()).as("a renewal").isEqualTo(Map.of("Ask", voters, "Grant", voters - down));
-        Want next = cluster.want(worker(2), SEAT);
-        cluster.pass(20 * LEASE.toNanos());
-        assertThat(want.lease().state()).as("renewed").isEqualTo(LeaseState.HELD);
-        assertThat(want.handOverTo(next, cluster)).isEqualTo(2);
+        TrackedAcquisition next = cluster.request(worker(2), SEAT);
+        cluster.advance(20 * LEASE.toNanos());
+        assertThat(request.lease().state()).as("renewed").isEqualTo(LeaseState.HELD);
+        assertThat(request.handOverTo(next, cluster)).isEqualTo(2);
     }
 
     /**
@@ -58,50 +58,50 @@ class PeerAvailabilityTests {
      * the tie.
      */
     @Test
-    void whileAMinorityIsDownASplitIsDecidedWithinFourDelaysAsWell() {
+    void splitVoteIsResolvedWithinFourDelays() {
         SimulatedCluster cluster = SimulatedCluster.of(3, 0);
         cluster.crash(voter(3));
-        List<Want> wants = cluster.wantAll(List.of(voter(1), voter(2)), SEAT);
-        assertThat(cluster.passUntil(() -> wants.stream().anyMatch(Want::isServed), LEASE.toNanos()))
+        List<TrackedAcquisition> requests = cluster.requestAll(List.of(voter(1), voter(2)), SEAT);
+        assertThat(cluster.advanceUntil(() -> requests.stream().anyMatch(TrackedAcquisition::isServed), LEASE.toNanos()))
                 .isLessThanOrEqualTo(4 * DELAY);
     }
 
     /** Waiters retry more often because a response is missing: after 200, 400 and 800 ms, and then every 800 ms. */
     @Test
-    void whileAMinorityIsDownWaitersAskMoreOften() {
+    void waitersRetryMoreOftenWhileAMinorityIsDown() {
         SimulatedCluster cluster = SimulatedCluster.of(3, 2);
         cluster.crash(voter(3));
-        cluster.has(worker(1), SEAT);
-        cluster.want(worker(2), SEAT);
-        cluster.pass(LEASE.toNanos());
-        cluster.forget();
-        cluster.pass(4 * 800 * MILLIS);
+        cluster.acquire(worker(1), SEAT);
+        cluster.request(worker(2), SEAT);
+        cluster.advance(LEASE.toNanos());
+        cluster.resetCounts();
+        cluster.advance(4 * 800 * MILLIS);
         assertThat(cluster.sentBy(worker(2))).isEqualTo(4 * 3);
     }
 
     @Test
-    void theLeaseOfACrashedHolderIsServedWhenItsExclusionIsOver() {
+    void lockOfACrashedHolderIsGrantedAfterItsExclusion() {
         SimulatedCluster cluster = SimulatedCluster.of(3, 2);
-        cluster.has(worker(1), SEAT);
-        cluster.pass(LEASE.toNanos());
-        Want next = cluster.want(worker(2), SEAT);
-        cluster.pass(MILLIS);
+        cluster.acquire(worker(1), SEAT);
+        cluster.advance(LEASE.toNanos());
+        TrackedAcquisition next = cluster.request(worker(2), SEAT);
+        cluster.advance(MILLIS);
         cluster.crash(worker(1));
-        long took = cluster.passUntil(next::isServed, 3 * LEASE.toNanos());
-        assertThat(took).isBetween(EXCLUSION - LEASE.toNanos() * 11 / 30, EXCLUSION + 2 * DELAY);
+        long elapsed = cluster.advanceUntil(next::isServed, 3 * LEASE.toNanos());
+        assertThat(elapsed).isBetween(EXCLUSION - LEASE.toNanos() * 11 / 30, EXCLUSION + 2 * DELAY);
     }
 
     @ParameterizedTest
     @ValueSource(longs = {0, 1_000, 5_000, 20_000})
-    void withoutAMajorityAnAttemptFailsInTimeAndSaysWhoIsSilent(long waitMillis) {
+    void attemptWithoutAMajorityFailsAndNamesTheVoters(long waitMillis) {
         SimulatedCluster cluster = SimulatedCluster.of(3, 1);
         cluster.crash(voter(2));
         cluster.crash(voter(3));
-        Want want = cluster.want(worker(1), SEAT, PATIENT.withWaitAtMost(Duration.ofMillis(waitMillis)));
-        long took = cluster.passUntil(want::isRefused, 2 * LEASE.toNanos() + waitMillis * MILLIS);
+        TrackedAcquisition request = cluster.request(worker(1), SEAT, LONG_WAIT.withWaitAtMost(Duration.ofMillis(waitMillis)));
+        long elapsed = cluster.advanceUntil(request::isRefused, 2 * LEASE.toNanos() + waitMillis * MILLIS);
         // A single attempt waits for the voters' responses, but no longer than four retry intervals.
-        assertThat(took).isEqualTo(waitMillis == 0 ? 4 * RETRY : waitMillis * MILLIS);
-        assertThat(want.refused())
+        assertThat(elapsed).isEqualTo(waitMillis == 0 ? 4 * RETRY : waitMillis * MILLIS);
+        assertThat(request.refused())
                 .isInstanceOfSatisfying(
                         LockNotAcquiredException.class,
                         refused -> assertThat(refused.reason())
@@ -109,7 +109,7 @@ class PeerAvailabilityTests {
                 .hasMessageContaining("1 of 3 voters answered")
                 .hasMessageContaining("2 are needed")
                 .hasMessageContaining("Silent: [voter-2, voter-3]");
-        cluster.pass(LEASE.toNanos() * 2);
+        cluster.advance(LEASE.toNanos() * 2);
         assertThat(cluster.process(worker(1)).locks.locks()).isEmpty();
     }
 
@@ -118,13 +118,13 @@ class PeerAvailabilityTests {
      */
     @ParameterizedTest
     @ValueSource(longs = {150, 500, 790})
-    void aShortWaitWithoutAMajorityIsNotTakenForABusyLock(long waitMillis) {
+    void shortWaitWithoutAMajorityIsNotReportedAsBusy(long waitMillis) {
         SimulatedCluster cluster = SimulatedCluster.of(3, 1);
         cluster.crash(voter(2));
         cluster.crash(voter(3));
-        Want want = cluster.want(worker(1), SEAT, PATIENT.withWaitAtMost(Duration.ofMillis(waitMillis)));
-        assertThat(cluster.passUntil(want::isRefused, LEASE.toNanos())).isEqualTo(waitMillis * MILLIS);
-        assertThat(want.refused())
+        TrackedAcquisition request = cluster.request(worker(1), SEAT, LONG_WAIT.withWaitAtMost(Duration.ofMillis(waitMillis)));
+        assertThat(cluster.advanceUntil(request::isRefused, LEASE.toNanos())).isEqualTo(waitMillis * MILLIS);
+        assertThat(request.refused())
                 .isInstanceOfSatisfying(
                         LockNotAcquiredException.class,
                         refused -> assertThat(refused.reason())
@@ -137,36 +137,36 @@ class PeerAvailabilityTests {
      * the lock.
      */
     @Test
-    void withoutAMajorityALeaseIsLostBeforeItsTimeIsOver() {
+    void leaseWithoutAMajorityIsLostBeforeItExpires() {
         SimulatedCluster cluster = SimulatedCluster.of(3, 1);
-        Want held = cluster.has(worker(1), SEAT);
-        cluster.pass(LEASE.toNanos());
+        TrackedAcquisition held = cluster.acquire(worker(1), SEAT);
+        cluster.advance(LEASE.toNanos());
         cluster.crash(voter(1));
         cluster.crash(voter(2));
         long remaining = held.lease().remaining().toNanos();
-        cluster.passUntil(() -> held.lease().state() == LeaseState.AT_RISK, remaining);
-        long took = cluster.passUntil(() -> !held.losses().isEmpty(), LEASE.toNanos());
+        cluster.advanceUntil(() -> held.lease().state() == LeaseState.AT_RISK, remaining);
+        long elapsed = cluster.advanceUntil(() -> !held.losses().isEmpty(), LEASE.toNanos());
         assertThat(held.lease().state()).isEqualTo(LeaseState.LOST);
-        assertThat(took).isLessThan(remaining);
+        assertThat(elapsed).isLessThan(remaining);
         assertThat(held.losses()).singleElement().extracting(LeaseLoss::reason).isEqualTo(LeaseLoss.Reason.EXPIRED);
     }
 
     /** Voters that were only unreachable keep their state, so the only extra delay is the time until the next retry. */
     @Test
-    void whenAMajorityCanBeReachedAgainWaitersAreServedWithinFourRetries() {
+    void waitersAreServedWithinFourRetriesAfterAPartition() {
         for (long outage = 1; outage <= 40; outage++) {
             SimulatedCluster cluster = SimulatedCluster.of(3, 1);
             for (int i = 2; i <= 3; i++) {
                 cluster.cut(worker(1), voter(i));
                 cluster.cut(voter(i), worker(1));
             }
-            Want want = cluster.want(worker(1), SEAT);
-            cluster.pass(outage * 777 * MILLIS);
-            cluster.mend();
-            assertThat(cluster.passUntil(want::isServed, LEASE.toNanos())).isLessThanOrEqualTo(4 * RETRY + 2 * DELAY);
-            want.lease().close();
-            cluster.pass(4 * DELAY);
-            assertThat(cluster.has(worker(1), SEAT).delays()).isEqualTo(2);
+            TrackedAcquisition request = cluster.request(worker(1), SEAT);
+            cluster.advance(outage * 777 * MILLIS);
+            cluster.restoreLinks();
+            assertThat(cluster.advanceUntil(request::isServed, LEASE.toNanos())).isLessThanOrEqualTo(4 * RETRY + 2 * DELAY);
+            request.lease().close();
+            cluster.advance(4 * DELAY);
+            assertThat(cluster.acquire(worker(1), SEAT).delays()).isEqualTo(2);
         }
     }
 
@@ -176,20 +176,20 @@ class PeerAvailabilityTests {
      * which takes two more delays.
      */
     @Test
-    void whenAMajorityHasCrashedWaitersAreServedAfterItsQuarantine() {
+    void waitersAreServedAfterAMajorityLeavesQuarantine() {
         for (long outage = 1; outage <= 40; outage++) {
             SimulatedCluster cluster = SimulatedCluster.of(3, 1);
             cluster.crash(voter(2));
             cluster.crash(voter(3));
-            Want want = cluster.want(worker(1), SEAT);
-            cluster.pass(outage * 777 * MILLIS);
+            TrackedAcquisition request = cluster.request(worker(1), SEAT);
+            cluster.advance(outage * 777 * MILLIS);
             cluster.start(voter(2), 0);
             cluster.start(voter(3), 0);
-            assertThat(cluster.passUntil(want::isServed, 3 * LEASE.toNanos()))
+            assertThat(cluster.advanceUntil(request::isServed, 3 * LEASE.toNanos()))
                     .isBetween(EXCLUSION, EXCLUSION + 4 * RETRY + 4 * DELAY);
-            want.lease().close();
-            cluster.pass(4 * DELAY);
-            assertThat(cluster.has(worker(1), SEAT).delays()).isEqualTo(2);
+            request.lease().close();
+            cluster.advance(4 * DELAY);
+            assertThat(cluster.acquire(worker(1), SEAT).delays()).isEqualTo(2);
         }
     }
 
@@ -199,39 +199,39 @@ class PeerAvailabilityTests {
      */
     @ParameterizedTest
     @ValueSource(longs = {0, 10, 500, 60_000})
-    void aRollingRestartKeepsNothingFromBeingAcquired(long downMillis) {
+    void rollingRestartDoesNotDelayAcquisitions(long downMillis) {
         SimulatedCluster cluster = SimulatedCluster.of(3, 2);
-        Want held = cluster.has(worker(2), Resource.named("held meanwhile"));
-        Gaps gaps = new Gaps(cluster, worker(1), SEAT);
-        gaps.begin();
+        TrackedAcquisition held = cluster.acquire(worker(2), Resource.named("held meanwhile"));
+        AcquireLoop loop = new AcquireLoop(cluster, worker(1), SEAT);
+        loop.start();
         for (int i = 1; i <= 3; i++) {
             String voter = voter(i);
-            cluster.pass(1_003 * MILLIS);
+            cluster.advance(1_003 * MILLIS);
             cluster.crash(voter);
-            cluster.pass(downMillis * MILLIS);
+            cluster.advance(downMillis * MILLIS);
             cluster.start(voter, 0);
-            assertThat(cluster.passUntil(() -> cluster.isReady(voter), LEASE.toNanos()))
+            assertThat(cluster.advanceUntil(() -> cluster.isReady(voter), LEASE.toNanos()))
                     .as("time to read the state of the other voters")
                     .isEqualTo(2 * DELAY);
         }
-        cluster.pass(1_000 * MILLIS);
-        assertThat(gaps.acquired()).isGreaterThan(100);
-        assertThat(gaps.longest()).as("between two acquisitions").isLessThanOrEqualTo(2 * DELAY);
+        cluster.advance(1_000 * MILLIS);
+        assertThat(loop.acquired()).isGreaterThan(100);
+        assertThat(loop.maxWait()).as("between two acquisitions").isLessThanOrEqualTo(2 * DELAY);
         assertThat(held.losses()).isEmpty();
         assertThat(held.lease().state()).isEqualTo(LeaseState.HELD);
     }
 
     @Test
-    void aMachineThatWasSuspendedHasLostItsLeasesWhenItGoesOn() {
+    void suspendedMachineHasLostItsLeasesOnResume() {
         SimulatedCluster cluster = SimulatedCluster.of(3, 2);
-        Want held = cluster.has(worker(1), SEAT);
-        Want next = cluster.want(worker(2), SEAT);
+        TrackedAcquisition held = cluster.acquire(worker(1), SEAT);
+        TrackedAcquisition next = cluster.request(worker(2), SEAT);
         cluster.process(worker(1)).machine.stop();
-        long took = cluster.passUntil(next::isServed, 3 * LEASE.toNanos());
-        assertThat(took).isLessThanOrEqualTo(EXCLUSION + 2 * DELAY);
-        cluster.process(worker(1)).machine.resume(took);
+        long elapsed = cluster.advanceUntil(next::isServed, 3 * LEASE.toNanos());
+        assertThat(elapsed).isLessThanOrEqualTo(EXCLUSION + 2 * DELAY);
+        cluster.process(worker(1)).machine.resume(elapsed);
         assertThat(held.lease().state()).isEqualTo(LeaseState.LOST);
-        cluster.pass(LEASE.toNanos());
+        cluster.advance(LEASE.toNanos());
         assertThat(held.losses()).hasSize(1);
         assertThat(next.lease().state()).isEqualTo(LeaseState.HELD);
     }
@@ -240,19 +240,19 @@ class PeerAvailabilityTests {
      * The voter may have been restored to an earlier state, in which case it would not know what it has granted since.
      */
     @Test
-    void aVoterThatWasSuspendedIsOutUntilItsQuarantineIsOver() {
+    void suspendedVoterDoesNotVoteUntilItsQuarantineEnds() {
         SimulatedCluster cluster = SimulatedCluster.of(3, 1);
         long suspended = 3_000 * MILLIS;
         cluster.process(voter(1)).machine.stop();
-        cluster.pass(suspended);
+        cluster.advance(suspended);
         cluster.process(voter(1)).machine.resume(suspended);
         cluster.crash(voter(2));
-        Want want = cluster.want(worker(1), SEAT);
-        cluster.pass(2 * DELAY);
+        TrackedAcquisition request = cluster.request(worker(1), SEAT);
+        cluster.advance(2 * DELAY);
         assertThat(cluster.isReady(voter(1))).isFalse();
-        assertThat(want.isServed()).as("served by the remaining voter alone").isFalse();
-        long took = cluster.passUntil(() -> cluster.isReady(voter(1)), 2 * LEASE.toNanos());
-        assertThat(took).isBetween(EXCLUSION - 2 * DELAY, EXCLUSION);
-        assertThat(cluster.passUntil(want::isServed, LEASE.toNanos())).isLessThanOrEqualTo(4 * RETRY + 2 * DELAY);
+        assertThat(request.isServed()).as("served by the remaining voter alone").isFalse();
+        long elapsed = cluster.advanceUntil(() -> cluster.isReady(voter(1)), 2 * LEASE.toNanos());
+        assertThat(elapsed).isBetween(EXCLUSION - 2 * DELAY, EXCLUSION);
+        assertThat(cluster.advanceUntil(request::isServed, LEASE.toNanos())).isLessThanOrEqualTo(4 * RETRY + 2 * DELAY);
     }
 }

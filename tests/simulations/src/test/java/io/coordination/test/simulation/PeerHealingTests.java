@@ -34,31 +34,31 @@ class PeerHealingTests {
     private int crashes;
 
     @Test
-    void everybodyIsServedWithinTwoLeaseLengthsAndTheTurnsOfTheOthers() {
-        double most = 0;
-        long longest = 0;
+    void allWaitersAreServedWithinTheBoundAfterHealing() {
+        double maxShareOfBound = 0;
+        long maxElapsed = 0;
         for (long seed = 0; seed < SEEDS; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
             SimulatedCluster cluster = cluster(random);
             boolean[] faulty = {true};
-            nodes.forEach(node -> live(cluster, node, random, faulty));
-            fault(cluster, random, faulty);
-            cluster.pass(4 * LEASE.toNanos() + random.nextLong(LEASE.toNanos()));
+            nodes.forEach(node -> requestRepeatedly(cluster, node, random, faulty));
+            injectFaults(cluster, random, faulty);
+            cluster.advance(4 * LEASE.toNanos() + random.nextLong(LEASE.toNanos()));
             faulty[0] = false;
-            long took = healed(cluster, random, seed);
-            longest = Math.max(longest, took);
-            most = Math.max(most, (double) took / bound(nodes.size()));
+            long elapsed = healAndMeasure(cluster, random, seed);
+            maxElapsed = Math.max(maxElapsed, elapsed);
+            maxShareOfBound = Math.max(maxShareOfBound, (double) elapsed / bound(nodes.size()));
         }
         System.out.printf(
                 "healed: %d walks, %d crashes, all served within %.2f lease durations, %.0f %% of the" + " bound%n",
-                SEEDS, crashes, (double) longest / LEASE.toNanos(), 100 * most);
-        assertThat(most).as("share of the bound").isLessThanOrEqualTo(1);
-        assertThat(longest).as("some waiters were delayed by dead processes").isGreaterThan(LEASE.toNanos());
+                SEEDS, crashes, (double) maxElapsed / LEASE.toNanos(), 100 * maxShareOfBound);
+        assertThat(maxShareOfBound).as("share of the bound").isLessThanOrEqualTo(1);
+        assertThat(maxElapsed).as("some waiters were delayed by dead processes").isGreaterThan(LEASE.toNanos());
         assertThat(crashes).isGreaterThan(3 * SEEDS);
     }
 
-    private long healed(SimulatedCluster cluster, SplittableRandom random, long seed) {
-        cluster.mend();
+    private long healAndMeasure(SimulatedCluster cluster, SplittableRandom random, long seed) {
+        cluster.restoreLinks();
         for (String node : nodes) {
             if (!cluster.isRunning(node)) {
                 cluster.start(node, random.nextInt(500));
@@ -66,12 +66,12 @@ class PeerHealingTests {
                 cluster.process(node).machine.resume(0);
             }
         }
-        List<Want> wants = cluster.wantAll(nodes, SEAT);
-        wants.forEach(want -> holdAndClose(cluster, want));
+        List<TrackedAcquisition> requests = cluster.requestAll(nodes, SEAT);
+        requests.forEach(request -> holdAndClose(cluster, request));
         try {
-            return cluster.passUntil(() -> wants.stream().allMatch(Want::isServed), 20 * LEASE.toNanos());
-        } catch (AssertionError late) {
-            throw new AssertionError("seed " + seed + ": " + late.getMessage(), late);
+            return cluster.advanceUntil(() -> requests.stream().allMatch(TrackedAcquisition::isServed), 20 * LEASE.toNanos());
+        } catch (AssertionError timeout) {
+            throw new AssertionError("seed " + seed + ": " + timeout.getMessage(), timeout);
         }
     }
 
@@ -86,50 +86,50 @@ class PeerHealingTests {
         }
         SimulatedCluster cluster = new SimulatedCluster(voters);
         nodes.forEach(node -> cluster.start(node, random.nextInt(500)));
-        cluster.comeIn();
+        cluster.awaitRecovery();
         return cluster;
     }
 
     /** Repeatedly requests, holds and releases the lock while faults are active. */
-    private void live(SimulatedCluster cluster, String node, SplittableRandom random, boolean[] faulty) {
+    private void requestRepeatedly(SimulatedCluster cluster, String node, SplittableRandom random, boolean[] faulty) {
         if (faulty[0]) {
             if (cluster.isRunning(node) && cluster.process(node).machine.canAct()) {
                 holdAndClose(
                         cluster,
-                        cluster.want(
+                        cluster.request(
                                 node,
                                 SEAT,
-                                SimulatedCluster.PATIENT.withWaitAtMost(Duration.ofSeconds(1 + random.nextInt(20)))));
+                                SimulatedCluster.LONG_WAIT.withWaitAtMost(Duration.ofSeconds(1 + random.nextInt(20)))));
             }
-            cluster.in(random.nextLong(LEASE.toNanos()), () -> live(cluster, node, random, faulty));
+            cluster.schedule(random.nextLong(LEASE.toNanos()), () -> requestRepeatedly(cluster, node, random, faulty));
         }
     }
 
     /** Holds the lock briefly once it is granted, and releases it when the process is able to act. */
-    private static void holdAndClose(SimulatedCluster cluster, Want want) {
-        cluster.in(5 * MILLIS, () -> {
-            if (want.isServed()) {
-                cluster.in(
+    private static void holdAndClose(SimulatedCluster cluster, TrackedAcquisition request) {
+        cluster.schedule(5 * MILLIS, () -> {
+            if (request.isServed()) {
+                cluster.schedule(
                         HOLD - 5 * MILLIS,
-                        () -> want.process.machine.act(() -> want.lease().close()));
-            } else if (!want.isRefused()) {
-                holdAndClose(cluster, want);
+                        () -> request.process.machine.act(() -> request.lease().close()));
+            } else if (!request.isRefused()) {
+                holdAndClose(cluster, request);
             }
         });
     }
 
-    private void fault(SimulatedCluster cluster, SplittableRandom random, boolean[] faulty) {
-        cluster.in(random.nextLong(LEASE.toNanos() / 3), () -> {
+    private void injectFaults(SimulatedCluster cluster, SplittableRandom random, boolean[] faulty) {
+        cluster.schedule(random.nextLong(LEASE.toNanos() / 3), () -> {
             if (!faulty[0]) {
                 return;
             }
             String node = nodes.get(random.nextInt(nodes.size()));
             String other = nodes.get(random.nextInt(nodes.size()));
-            boolean acts =
+            boolean canAct =
                     cluster.isRunning(node) && cluster.process(node).machine.canAct();
             switch (random.nextInt(4)) {
                 case 0, 1 -> {
-                    if (acts) {
+                    if (canAct) {
                         crashes++;
                         cluster.crash(node);
                     } else if (!cluster.isRunning(node)) {
@@ -137,7 +137,7 @@ class PeerHealingTests {
                     }
                 }
                 case 2 -> {
-                    if (acts) {
+                    if (canAct) {
                         cluster.process(node).machine.stop();
                     } else if (cluster.isRunning(node)) {
                         cluster.process(node).machine.resume(0);
@@ -147,11 +147,11 @@ class PeerHealingTests {
                     if (random.nextBoolean()) {
                         cluster.cut(node, other);
                     } else {
-                        cluster.mend();
+                        cluster.restoreLinks();
                     }
                 }
             }
-            fault(cluster, random, faulty);
+            injectFaults(cluster, random, faulty);
         });
     }
 }

@@ -8,7 +8,7 @@ import static io.coordination.test.simulation.SimulatedCluster.worker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.lock.Resource;
-import io.coordination.peer.Kept;
+import io.coordination.peer.PeerInternals;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -16,70 +16,70 @@ import org.junit.jupiter.api.Test;
 class PeerMemoryTests {
 
     /** A voter retains an unused record for at least this long, and at most twice as long. */
-    private static final long KEEP = 2 * CLOCK_DIFFERENCE.toNanos();
+    private static final long RETENTION = 2 * CLOCK_DIFFERENCE.toNanos();
 
     /** Uses a process that is also a voter, which saves a third of the messages. Messages have no delay. */
     @Test
-    void namesUsedOnceLeaveNothingBehind() {
+    void namesUsedOnceLeaveNoState() {
         SimulatedCluster cluster = SimulatedCluster.of(3, 0);
         cluster.withoutDelay();
         int names = 20_000;
         int[] served = {0};
-        int most = 0;
+        int maxRecords = 0;
         for (int name = 0; name < names; name++) {
             cluster.process(voter(1))
                     .locks
-                    .acquireAsync(Resource.of("once", Integer.toString(name)), SimulatedCluster.PATIENT)
+                    .acquireAsync(Resource.of("once", Integer.toString(name)), SimulatedCluster.LONG_WAIT)
                     .thenAccept(lease -> {
                         lease.close();
                         served[0]++;
                     });
             cluster.arriveAll();
-            cluster.pass(MILLIS);
-            most = Math.max(most, cluster.process(voter(2)).member.records());
+            cluster.advance(MILLIS);
+            maxRecords = Math.max(maxRecords, cluster.process(voter(2)).member.records());
         }
         assertThat(served[0]).isEqualTo(names);
-        assertThat(most).as("records of a voter, with one new name per millisecond").isBetween((int) (KEEP / MILLIS), (int)
-                (2 * KEEP / MILLIS));
-        cluster.pass(2 * KEEP);
-        assertNothingIsKept(cluster);
+        assertThat(maxRecords).as("records of a voter, with one new name per millisecond").isBetween((int) (RETENTION / MILLIS), (int)
+                (2 * RETENTION / MILLIS));
+        cluster.advance(2 * RETENTION);
+        assertNoStateRemains(cluster);
     }
 
     @Test
-    void whatWasContendedForAndGivenUpLeavesNothingBehind() {
+    void abandonedWaitsLeaveNoState() {
         SimulatedCluster cluster = SimulatedCluster.of(3, 20);
         List<Resource> seats = List.of(Resource.of("seat", "1"), Resource.of("seat", "2"), Resource.of("seat", "3"));
         for (Resource seat : seats) {
-            Want holder = cluster.has(worker(1), seat);
+            TrackedAcquisition holder = cluster.acquire(worker(1), seat);
             for (int i = 2; i <= 20; i++) {
-                cluster.want(worker(i), seat, SimulatedCluster.PATIENT.withWaitAtMost(LEASE.multipliedBy(1 + i % 3)));
+                cluster.request(worker(i), seat, SimulatedCluster.LONG_WAIT.withWaitAtMost(LEASE.multipliedBy(1 + i % 3)));
             }
-            cluster.in(LEASE.toNanos() * 5, () -> holder.lease().close());
-            cluster.pass(MILLIS * 100);
-            assertThat(Kept.waiting(cluster.process(voter(1)).member, seat)).isEqualTo(19);
+            cluster.schedule(LEASE.toNanos() * 5, () -> holder.lease().close());
+            cluster.advance(MILLIS * 100);
+            assertThat(PeerInternals.waiting(cluster.process(voter(1)).member, seat)).isEqualTo(19);
         }
-        cluster.pass(LEASE.toNanos() * 6 + 2 * KEEP);
-        assertNothingIsKept(cluster);
+        cluster.advance(LEASE.toNanos() * 6 + 2 * RETENTION);
+        assertNoStateRemains(cluster);
     }
 
     /** This includes processes that die while waiting, whose queue entries expire. */
     @Test
-    void whoDiesLeavesNothingBehind() {
+    void crashedProcessesLeaveNoState() {
         SimulatedCluster cluster = SimulatedCluster.of(3, 10);
         Resource seat = Resource.named("seat");
-        cluster.has(worker(1), seat);
+        cluster.acquire(worker(1), seat);
         for (int i = 2; i <= 10; i++) {
-            cluster.want(worker(i), seat);
+            cluster.request(worker(i), seat);
         }
-        cluster.pass(MILLIS * 500);
+        cluster.advance(MILLIS * 500);
         for (int i = 1; i <= 10; i++) {
             cluster.crash(worker(i));
         }
-        cluster.pass(LEASE.toNanos() * 3 + 2 * KEEP);
-        assertNothingIsKept(cluster);
+        cluster.advance(LEASE.toNanos() * 3 + 2 * RETENTION);
+        assertNoStateRemains(cluster);
     }
 
-    private static void assertNothingIsKept(SimulatedCluster cluster) {
+    private static void assertNoStateRemains(SimulatedCluster cluster) {
         for (SimulatedProcess process : cluster.processes()) {
             assertThat(process.locks.locks()).as("locks of %s", process).isEmpty();
             assertThat(process.member.claims()).as("claims of %s", process).isZero();

@@ -28,31 +28,31 @@ class PeerOrderTests {
      */
     @ParameterizedTest
     @CsvSource({"0, false", "50, true", "500, true"})
-    void whoCameFirstIsServedFirstButForTheDifferenceOfClocks(int clocksMillis, boolean overtaken) {
+    void requestsAreServedInOrderWithinClockDifference(int clocksMillis, boolean overtaken) {
         int served = 0;
         int outOfOrder = 0;
-        long most = 0;
+        long maxLead = 0;
         for (long seed = 0; seed < 40; seed++) {
-            List<Want> wants = comeAndGo(new SplittableRandom(seed), clocksMillis);
-            served += wants.size();
-            for (Want first : wants) {
-                long reached = first.askedAt + DELAY;
-                for (Want second : wants) {
-                    if (reached < second.askedAt && second.settledAt() < first.settledAt()) {
+            List<TrackedAcquisition> acquisitions = runRandomRequests(new SplittableRandom(seed), clocksMillis);
+            served += acquisitions.size();
+            for (TrackedAcquisition first : acquisitions) {
+                long reached = first.requestedAt + DELAY;
+                for (TrackedAcquisition second : acquisitions) {
+                    if (reached < second.requestedAt && second.settledAt() < first.settledAt()) {
                         outOfOrder++;
-                        most = Math.max(most, second.askedAt - reached);
+                        maxLead = Math.max(maxLead, second.requestedAt - reached);
                     }
                 }
             }
         }
         System.out.println("clocks within " + clocksMillis + " ms: " + served + " served, " + outOfOrder
-                + " pairs out of order, overtaken by " + most / MILLIS + " ms at most");
+                + " pairs out of order, overtaken by " + maxLead / MILLIS + " ms at most");
         assertThat(served).isEqualTo(40 * 5 * PROCESSES);
         assertThat(outOfOrder > 0).as("requests are overtaken only if clocks differ").isEqualTo(overtaken);
-        assertThat(most).as("how much later the overtaking request was sent").isLessThanOrEqualTo(clocksMillis * MILLIS);
+        assertThat(maxLead).as("how much later the overtaking request was sent").isLessThanOrEqualTo(clocksMillis * MILLIS);
     }
 
-    private static List<Want> comeAndGo(SplittableRandom random, int clocksMillis) {
+    private static List<TrackedAcquisition> runRandomRequests(SplittableRandom random, int clocksMillis) {
         SimulatedCluster cluster = new SimulatedCluster(3);
         for (int i = 1; i <= 3; i++) {
             cluster.start(SimulatedCluster.voter(i), random.nextInt(clocksMillis + 1));
@@ -60,82 +60,82 @@ class PeerOrderTests {
         for (int i = 1; i <= PROCESSES; i++) {
             cluster.start(worker(i), random.nextInt(clocksMillis + 1));
         }
-        cluster.comeIn();
-        List<Want> wants = new ArrayList<>();
+        cluster.awaitRecovery();
+        List<TrackedAcquisition> acquisitions = new ArrayList<>();
         for (int i = 1; i <= PROCESSES; i++) {
-            come(cluster, worker(i), 5, random.split(), wants);
+            requestRepeatedly(cluster, worker(i), 5, random.split(), acquisitions);
         }
-        cluster.passUntil(
-                () -> wants.size() == 5 * PROCESSES && wants.stream().allMatch(Want::isServed), 30 * LEASE.toNanos());
-        return wants;
+        cluster.advanceUntil(
+                () -> acquisitions.size() == 5 * PROCESSES && acquisitions.stream().allMatch(TrackedAcquisition::isServed), 30 * LEASE.toNanos());
+        return acquisitions;
     }
 
     /** Requests the lock after a random delay, holds it for a random time, and repeats. */
-    private static void come(
-            SimulatedCluster cluster, String node, int times, SplittableRandom random, List<Want> wants) {
+    private static void requestRepeatedly(
+            SimulatedCluster cluster, String node, int times, SplittableRandom random, List<TrackedAcquisition> acquisitions) {
         if (times > 0) {
-            cluster.in(random.nextLong(800 * MILLIS), () -> {
-                Want want = cluster.want(node, SEAT);
-                wants.add(want);
-                hold(cluster, want, random.nextLong(120 * MILLIS), () -> come(cluster, node, times - 1, random, wants));
+            cluster.schedule(random.nextLong(800 * MILLIS), () -> {
+                TrackedAcquisition acquisition = cluster.request(node, SEAT);
+                acquisitions.add(acquisition);
+                hold(cluster, acquisition, random.nextLong(120 * MILLIS), () -> requestRepeatedly(cluster, node, times - 1, random, acquisitions));
             });
         }
     }
 
-    private static void hold(SimulatedCluster cluster, Want want, long nanos, Runnable then) {
-        cluster.in(MILLIS, () -> {
-            if (!want.isServed()) {
-                hold(cluster, want, nanos, then);
+    private static void hold(SimulatedCluster cluster, TrackedAcquisition acquisition, long nanos, Runnable afterRelease) {
+        cluster.schedule(MILLIS, () -> {
+            if (!acquisition.isServed()) {
+                hold(cluster, acquisition, nanos, afterRelease);
             } else {
-                cluster.in(nanos, () -> {
-                    want.lease().close();
-                    then.run();
+                cluster.schedule(nanos, () -> {
+                    acquisition.lease().close();
+                    afterRelease.run();
                 });
             }
         });
     }
 
     @Test
-    void whoIsSilentForThreeKeepAlivesLosesItsPlaceAndComesInAgain() {
+    void waiterPausedForThreeKeepAlivesLosesItsPlace() {
         SimulatedCluster cluster = SimulatedCluster.of(3, 3);
         Queue queue = new Queue(cluster);
-        cluster.pass(LEASE.toNanos());
+        cluster.advance(LEASE.toNanos());
         assertThat(queue.holder.handOverTo(queue.next, cluster)).isEqualTo(2);
 
         cluster.process(worker(2)).machine.resume(0);
-        cluster.pass(1_000 * MILLIS);
-        assertThat(queue.silent.isServed()).isFalse();
-        assertThat(queue.next.handOverTo(queue.silent, cluster)).isEqualTo(2);
+        cluster.advance(1_000 * MILLIS);
+        assertThat(queue.paused.isServed()).isFalse();
+        assertThat(queue.next.handOverTo(queue.paused, cluster)).isEqualTo(2);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {1, 3, 5, 6})
-    void whoIsSilentForLessKeepsItsPlace(int tenthsOfLease) {
+    void brieflyPausedWaiterKeepsItsPlace(int tenthsOfLease) {
         SimulatedCluster cluster = SimulatedCluster.of(3, 3);
         Queue queue = new Queue(cluster);
-        cluster.pass(LEASE.toNanos() * tenthsOfLease / 10);
+        cluster.advance(LEASE.toNanos() * tenthsOfLease / 10);
         queue.holder.lease().close();
-        cluster.pass(100 * MILLIS);
+        cluster.advance(100 * MILLIS);
         assertThat(queue.next.isServed()).as("the lease is reserved for the paused waiter").isFalse();
         cluster.process(worker(2)).machine.resume(0);
-        cluster.pass(100 * MILLIS);
-        assertThat(queue.silent.isServed()).isTrue();
-        assertThat(queue.silent.handOverTo(queue.next, cluster)).isEqualTo(2);
+        cluster.advance(100 * MILLIS);
+        assertThat(queue.paused.isServed()).isTrue();
+        assertThat(queue.paused.handOverTo(queue.next, cluster)).isEqualTo(2);
     }
 
     /** One holder, one waiter that is paused, and a second waiter behind it. */
     private static final class Queue {
 
-        final Want holder;
-        final Want silent;
-        final Want next;
+        final TrackedAcquisition holder;
+        final TrackedAcquisition paused;
+        final TrackedAcquisition next;
 
         Queue(SimulatedCluster cluster) {
-            holder = cluster.has(worker(1), SEAT);
-            silent = cluster.want(worker(2), SEAT);
-            cluster.pass(MILLIS);
-            next = cluster.want(worker(3), SEAT);
-            cluster.pass(1_000 * MILLIS);
+            holder = cluster.acquire(worker(1), SEAT);
+            paused = cluster.request(worker(2), SEAT);
+            cluster.advance(MILLIS);
+            next = cluster.request(worker(3), SEAT);
+            cluster.advance(1_000 * MILLIS);
             cluster.process(worker(2)).machine.stop();
         }
     }

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class PeerReleaseTests {
 
     private static final Resource SEAT = Resource.of("seat", "A-12");
-    private static final LockOptions ZERO_WAIT = SimulatedCluster.PATIENT.withWaitAtMost(Duration.ZERO);
+    private static final LockOptions ZERO_WAIT = SimulatedCluster.LONG_WAIT.withWaitAtMost(Duration.ZERO);
     private static final long ROUND_TRIP = 2 * DELAY;
     private static final long TIMEOUT = 800 * MILLIS;
     private static final int CALLS = 30;
@@ -44,7 +44,7 @@ class PeerReleaseTests {
     void alternatingCallsAreNeverRefused(int voters, String slow, String fast) {
         SimulatedCluster cluster = SimulatedCluster.of(voters, 2);
         for (int i = 1; i <= voters; i++) {
-            cluster.sooner(slow, voter(i), -i * DELAY);
+            cluster.speedUp(slow, voter(i), -i * DELAY);
         }
         for (int i = 0; i < CALLS; i++) {
             call(cluster, i % 2 == 0 ? slow : fast);
@@ -58,8 +58,8 @@ class PeerReleaseTests {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutations")
-    void aWeakenedRuleIsNoticed(Mutation mutation) {
-        mutation.assertNoticedWithin(SEEDS, PeerReleaseTests::callsOverRandomLinks);
+    void weakenedRuleIsDetected(Mutation mutation) {
+        mutation.assertDetectedWithin(SEEDS, PeerReleaseTests::callsOverRandomLinks);
     }
 
     static Stream<Mutation> mutations() throws ClassNotFoundException {
@@ -75,16 +75,16 @@ class PeerReleaseTests {
     }
 
     @Test
-    void aReleaseDoesNotWaitForAMinority() {
+    void releaseDoesNotWaitForMinority() {
         SimulatedCluster cluster = SimulatedCluster.of(7, 1);
         cluster.crash(voter(1));
-        cluster.makeOld(voter(2));
-        cluster.sooner(worker(1), voter(3), -100 * DELAY);
+        cluster.simulateOldRelease(voter(2));
+        cluster.speedUp(worker(1), voter(3), -100 * DELAY);
         assertThat(call(cluster, worker(1))).isEqualTo(ROUND_TRIP);
     }
 
     @Test
-    void onlyTheFirstReleaseWaitsForOldVoters() {
+    void onlyFirstReleaseWaitsForOldVoters() {
         SimulatedCluster cluster = withTwoOldVoters();
         assertThat(call(cluster, worker(1))).isEqualTo(TIMEOUT);
         assertThat(call(cluster, worker(1))).isZero();
@@ -92,19 +92,19 @@ class PeerReleaseTests {
     }
 
     @Test
-    void releasesWaitAgainForAnUpdatedVoter() {
+    void releasesWaitAgainForUpdatedVoter() {
         SimulatedCluster cluster = withTwoOldVoters();
         call(cluster, worker(1));
         cluster.crash(voter(1));
         cluster.start(voter(1), 0);
-        cluster.comeIn();
+        cluster.awaitRecovery();
         assertThat(call(cluster, worker(1))).isEqualTo(ROUND_TRIP);
     }
 
     @Test
-    void onlyOneReleaseWaitsWhileAVoterIsOldAndAnotherIsDown() {
+    void onlyOneReleaseWaitsWithOldAndCrashedVoter() {
         SimulatedCluster cluster = SimulatedCluster.of(3, 1);
-        cluster.makeOld(voter(1));
+        cluster.simulateOldRelease(voter(1));
         call(cluster, worker(1));
         cluster.crash(voter(2));
         assertThat(call(cluster, worker(1))).isEqualTo(TIMEOUT);
@@ -112,31 +112,31 @@ class PeerReleaseTests {
     }
 
     @Test
-    void releasesWaitAgainAfterAnOutage() {
+    void releasesWaitAgainAfterOutage() {
         SimulatedCluster cluster = SimulatedCluster.of(3, 1);
         call(cluster, worker(1));
-        Want holder = cluster.has(worker(1), SEAT);
+        TrackedAcquisition holder = cluster.acquire(worker(1), SEAT);
         cluster.cut(voter(1), worker(1));
         cluster.cut(voter(2), worker(1));
         assertThat(release(cluster, holder)).isEqualTo(TIMEOUT);
-        cluster.mend();
+        cluster.restoreLinks();
         assertThat(call(cluster, worker(1))).isEqualTo(ROUND_TRIP);
     }
 
     @Test
-    void aRepeatedReleaseIsNotAnsweredEarlier() {
+    void retriedReleaseIsNotAnsweredEarly() {
         SimulatedCluster cluster = SimulatedCluster.of(1, 1);
         // The manager retries the release after 100 ms
-        Want holder = cluster.want(worker(1), SEAT, ZERO_WAIT.withLease(Duration.ofSeconds(1)));
-        cluster.passUntil(holder::isServed, LEASE.toNanos());
-        cluster.sooner(worker(1), voter(1), -300 * MILLIS);
+        TrackedAcquisition holder = cluster.request(worker(1), SEAT, ZERO_WAIT.withLease(Duration.ofSeconds(1)));
+        cluster.advanceUntil(holder::isServed, LEASE.toNanos());
+        cluster.speedUp(worker(1), voter(1), -300 * MILLIS);
         assertThat(release(cluster, holder)).isEqualTo(300 * MILLIS + ROUND_TRIP);
     }
 
     @Test
-    void closingTheStoreAnswersItsReleases() {
+    void closingStoreCompletesPendingReleases() {
         SimulatedCluster cluster = SimulatedCluster.of(3, 1);
-        Want holder = cluster.has(worker(1), SEAT);
+        TrackedAcquisition holder = cluster.acquire(worker(1), SEAT);
         holder.lease().close();
         CompletableFuture<?> idle = holder.process.locks.whenIdle();
         assertThat(idle).isNotDone();
@@ -146,8 +146,8 @@ class PeerReleaseTests {
 
     private static SimulatedCluster withTwoOldVoters() {
         SimulatedCluster cluster = SimulatedCluster.of(3, 1);
-        cluster.makeOld(voter(1));
-        cluster.makeOld(voter(2));
+        cluster.simulateOldRelease(voter(1));
+        cluster.simulateOldRelease(voter(2));
         return cluster;
     }
 
@@ -160,7 +160,7 @@ class PeerReleaseTests {
         for (String from : nodes) {
             for (String to : nodes) {
                 long delay = MILLIS + random.nextLong(random.nextInt(3) == 0 ? 60 * MILLIS : MILLIS);
-                cluster.sooner(from, to, DELAY - delay);
+                cluster.speedUp(from, to, DELAY - delay);
             }
         }
         for (int i = 0; i < CALLS; i++) {
@@ -173,17 +173,17 @@ class PeerReleaseTests {
      * release.
      */
     private static long call(SimulatedCluster cluster, String node) {
-        Want want = cluster.want(node, SEAT, ZERO_WAIT);
-        cluster.passUntil(() -> want.isServed() || want.isRefused(), LEASE.toNanos());
-        if (want.isRefused()) {
-            throw new AssertionError("refused: " + want.refused().getMessage());
+        TrackedAcquisition acquisition = cluster.request(node, SEAT, ZERO_WAIT);
+        cluster.advanceUntil(() -> acquisition.isServed() || acquisition.isRefused(), LEASE.toNanos());
+        if (acquisition.isRefused()) {
+            throw new AssertionError("refused: " + acquisition.refused().getMessage());
         }
-        return release(cluster, want);
+        return release(cluster, acquisition);
     }
 
-    private static long release(SimulatedCluster cluster, Want holder) {
+    private static long release(SimulatedCluster cluster, TrackedAcquisition holder) {
         holder.lease().close();
         CompletableFuture<?> idle = holder.process.locks.whenIdle();
-        return cluster.passUntil(idle::isDone, LEASE.toNanos());
+        return cluster.advanceUntil(idle::isDone, LEASE.toNanos());
     }
 }

@@ -18,8 +18,8 @@ class PeerSplitTests {
 
     private static final Resource SEAT = Resource.of("seat", "A-12");
 
-    private double latestFirst;
-    private int mostMessages;
+    private double maxDelaysToFirstGrant;
+    private int maxMessages;
 
     /** Covers every combination of which requester each of three voters receives first. */
     @ParameterizedTest
@@ -31,22 +31,22 @@ class PeerSplitTests {
         "8, false, 4, 35",
         "8, true, 4, 32",
     })
-    void everySplitHasItsFirstGrantWithinFourDelays(int askers, boolean votersAsk, int delays, int messages) {
-        for (int split = 0; split < askers * askers * askers; split++) {
-            SimulatedCluster cluster = SimulatedCluster.of(3, askers);
+    void everySplitIsResolvedWithinFourDelays(int requesters, boolean votersRequest, int delays, int messages) {
+        for (int split = 0; split < requesters * requesters * requesters; split++) {
+            SimulatedCluster cluster = SimulatedCluster.of(3, requesters);
             List<String> names = new ArrayList<>();
-            for (int i = 1; i <= askers; i++) {
-                names.add(votersAsk && i <= 3 ? voter(i) : worker(i));
+            for (int i = 1; i <= requesters; i++) {
+                names.add(votersRequest && i <= 3 ? voter(i) : worker(i));
             }
             int rest = split;
             for (int i = 1; i <= 3; i++) {
-                cluster.sooner(names.get(rest % askers), voter(i), 1);
-                rest /= askers;
+                cluster.speedUp(names.get(rest % requesters), voter(i), 1);
+                rest /= requesters;
             }
-            decide(cluster, names);
+            serveAll(cluster, names);
         }
-        assertThat(Math.ceil(latestFirst)).as("delays until the first grant").isEqualTo(delays);
-        assertThat(mostMessages).as("messages per acquisition").isEqualTo(messages);
+        assertThat(Math.ceil(maxDelaysToFirstGrant)).as("delays until the first grant").isEqualTo(delays);
+        assertThat(maxMessages).as("messages per acquisition").isEqualTo(messages);
     }
 
     /**
@@ -55,50 +55,50 @@ class PeerSplitTests {
      */
     @ParameterizedTest
     @CsvSource({"3, 0", "3, 500", "5, 0", "5, 500"})
-    void alsoWhereClocksDifferAndFiveVote(int voters, int clocksMillis) {
+    void splitsResolveWithClockSkewAndFiveVoters(int voters, int clocksMillis) {
         for (long seed = 0; seed < 60; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
             SimulatedCluster cluster = new SimulatedCluster(voters);
-            int askers = 2 + random.nextInt(7);
+            int requesters = 2 + random.nextInt(7);
             List<String> all = new ArrayList<>();
             for (int i = 1; i <= voters; i++) {
                 all.add(voter(i));
             }
-            for (int i = 1; i <= askers; i++) {
+            for (int i = 1; i <= requesters; i++) {
                 all.add(worker(i));
             }
             all.forEach(node -> cluster.start(node, random.nextInt(clocksMillis + 1)));
-            cluster.comeIn();
+            cluster.awaitRecovery();
             List<String> names = new ArrayList<>();
-            for (int i = 0; i < askers; i++) {
+            for (int i = 0; i < requesters; i++) {
                 names.add(all.remove(random.nextInt(all.size())));
             }
             for (int i = 0; i < 4 * voters; i++) {
-                String asker = names.get(random.nextInt(askers));
+                String requester = names.get(random.nextInt(requesters));
                 String voter = voter(1 + random.nextInt(voters));
-                cluster.sooner(asker, voter, random.nextInt(4));
-                cluster.sooner(voter, asker, random.nextInt(4));
+                cluster.speedUp(requester, voter, random.nextInt(4));
+                cluster.speedUp(voter, requester, random.nextInt(4));
             }
-            decide(cluster, names);
+            serveAll(cluster, names);
         }
-        assertThat(Math.ceil(latestFirst)).as("delays until the first grant").isEqualTo(4);
-        assertThat(mostMessages).as("messages per acquisition").isLessThanOrEqualTo(14 * voters);
+        assertThat(Math.ceil(maxDelaysToFirstGrant)).as("delays until the first grant").isEqualTo(4);
+        assertThat(maxMessages).as("messages per acquisition").isLessThanOrEqualTo(14 * voters);
     }
 
-    private void decide(SimulatedCluster cluster, List<String> names) {
-        List<Want> wants = cluster.wantAll(names, SEAT);
-        List<Want> open = new ArrayList<>(wants);
-        cluster.passUntil(() -> open.stream().anyMatch(Want::isServed), LEASE.toNanos());
-        double first = wants.stream().mapToDouble(Want::delays).min().orElseThrow();
-        latestFirst = Math.max(latestFirst, first);
-        while (!open.isEmpty()) {
-            cluster.passUntil(() -> open.stream().anyMatch(Want::isServed), LEASE.toNanos());
-            open.stream().filter(Want::isServed).forEach(want -> want.lease().close());
-            open.removeIf(Want::isServed);
+    private void serveAll(SimulatedCluster cluster, List<String> names) {
+        List<TrackedAcquisition> acquisitions = cluster.requestAll(names, SEAT);
+        List<TrackedAcquisition> pending = new ArrayList<>(acquisitions);
+        cluster.advanceUntil(() -> pending.stream().anyMatch(TrackedAcquisition::isServed), LEASE.toNanos());
+        double first = acquisitions.stream().mapToDouble(TrackedAcquisition::delays).min().orElseThrow();
+        maxDelaysToFirstGrant = Math.max(maxDelaysToFirstGrant, first);
+        while (!pending.isEmpty()) {
+            cluster.advanceUntil(() -> pending.stream().anyMatch(TrackedAcquisition::isServed), LEASE.toNanos());
+            pending.stream().filter(TrackedAcquisition::isServed).forEach(acquisition -> acquisition.lease().close());
+            pending.removeIf(TrackedAcquisition::isServed);
         }
-        double last = wants.stream().mapToDouble(Want::delays).max().orElseThrow();
+        double last = acquisitions.stream().mapToDouble(TrackedAcquisition::delays).max().orElseThrow();
         assertThat(last).as("delays until the last grant, if each holder releases immediately").isLessThanOrEqualTo(4 + 2 * names.size());
-        cluster.pass(100 * MILLIS);
-        mostMessages = Math.max(mostMessages, (cluster.messages() + names.size() - 1) / names.size());
+        cluster.advance(100 * MILLIS);
+        maxMessages = Math.max(maxMessages, (cluster.messages() + names.size() - 1) / names.size());
     }
 }

@@ -39,7 +39,7 @@ final class SimulatedCluster {
     /** The maximum difference between wall clocks. Unused records are retained for twice as long. */
     static final Duration CLOCK_DIFFERENCE = Duration.ofSeconds(1);
 
-    static final LockOptions PATIENT = LockOptions.defaults()
+    static final LockOptions LONG_WAIT = LockOptions.defaults()
             .withLease(LEASE)
             .withWaitAtMost(Duration.ofHours(10))
             .withMaximumHold(Duration.ofHours(10));
@@ -50,7 +50,7 @@ final class SimulatedCluster {
     private final Map<String, Long> incarnations = new HashMap<>();
     private final Map<String, Integer> sent = new TreeMap<>();
     private final Map<String, Integer> sentBy = new TreeMap<>();
-    private final Map<String, Long> sooner = new HashMap<>();
+    private final Map<String, Long> speedUp = new HashMap<>();
     private final Set<String> cut = new HashSet<>();
     private final Set<String> oldVoters = new HashSet<>();
     private final Queue<Envelope> arriving = new ArrayDeque<>();
@@ -63,7 +63,7 @@ final class SimulatedCluster {
         for (int worker = 1; worker <= workers; worker++) {
             cluster.start(worker(worker), 0);
         }
-        cluster.comeIn();
+        cluster.awaitRecovery();
         return cluster;
     }
 
@@ -113,7 +113,7 @@ final class SimulatedCluster {
     }
 
     /** Until it crashes, this voter confirms no releases, as in releases 0.1 and 0.2. */
-    void makeOld(String voter) {
+    void simulateOldRelease(String voter) {
         oldVoters.add(voter);
     }
 
@@ -134,9 +134,9 @@ final class SimulatedCluster {
     }
 
     /** Lets the voters wait until any earlier grants have expired. Messages sent in the meantime are not counted. */
-    void comeIn() {
-        pass(LEASE.toNanos() * 2);
-        forget();
+    void awaitRecovery() {
+        advance(LEASE.toNanos() * 2);
+        resetCounts();
     }
 
     // ---- links
@@ -145,13 +145,13 @@ final class SimulatedCluster {
         cut.add(from + ">" + to);
     }
 
-    void mend() {
+    void restoreLinks() {
         cut.clear();
     }
 
     /** Makes messages on this link arrive the given time earlier than other messages sent at the same time. */
-    void sooner(String from, String to, long nanos) {
-        sooner.put(from + ">" + to, nanos);
+    void speedUp(String from, String to, long nanos) {
+        speedUp.put(from + ">" + to, nanos);
     }
 
     private void send(Envelope envelope) {
@@ -169,7 +169,7 @@ final class SimulatedCluster {
         if (withoutDelay) {
             arriving.add(envelope);
         } else {
-            agenda.in(DELAY - sooner.getOrDefault(link, 0L), () -> arrive(envelope));
+            agenda.schedule(DELAY - speedUp.getOrDefault(link, 0L), () -> arrive(envelope));
         }
     }
 
@@ -209,7 +209,7 @@ final class SimulatedCluster {
         return sent.values().stream().mapToInt(Integer::intValue).sum();
     }
 
-    void forget() {
+    void resetCounts() {
         sent.clear();
         sentBy.clear();
     }
@@ -220,21 +220,21 @@ final class SimulatedCluster {
         return agenda.now();
     }
 
-    void in(long nanos, Runnable action) {
-        agenda.in(nanos, action);
+    void schedule(long nanos, Runnable action) {
+        agenda.schedule(nanos, action);
     }
 
-    void pass(long nanos) {
+    void advance(long nanos) {
         long end = agenda.now() + nanos;
         while (agenda.next(end)) {}
     }
 
     /** Advances time until the condition holds, up to a timeout. Returns the elapsed time. */
-    long passUntil(BooleanSupplier happened, long atMost) {
+    long advanceUntil(BooleanSupplier condition, long timeout) {
         long begin = agenda.now();
-        while (!happened.getAsBoolean()) {
-            if (!agenda.next(begin + atMost)) {
-                throw new AssertionError("The condition was not met within " + atMost / MILLIS + " ms");
+        while (!condition.getAsBoolean()) {
+            if (!agenda.next(begin + timeout)) {
+                throw new AssertionError("The condition was not met within " + timeout / MILLIS + " ms");
             }
         }
         return agenda.now() - begin;
@@ -242,26 +242,26 @@ final class SimulatedCluster {
 
     // ---- acquisitions
 
-    Want want(String node, Resource resource) {
-        return want(node, resource, PATIENT);
+    TrackedAcquisition request(String node, Resource resource) {
+        return request(node, resource, LONG_WAIT);
     }
 
-    Want want(String node, Resource resource, LockOptions options) {
-        return new Want(process(node), resource, options, agenda);
+    TrackedAcquisition request(String node, Resource resource, LockOptions options) {
+        return new TrackedAcquisition(process(node), resource, options, agenda);
     }
 
     /** Requests the resource, and advances time until it is granted. */
-    Want has(String node, Resource resource) {
-        Want acquisition = want(node, resource);
-        passUntil(acquisition::isServed, 10 * LEASE.toNanos());
+    TrackedAcquisition acquire(String node, Resource resource) {
+        TrackedAcquisition acquisition = request(node, resource);
+        advanceUntil(acquisition::isServed, 10 * LEASE.toNanos());
         // Let the remaining responses arrive, which were not needed for the majority.
-        pass(2 * DELAY);
+        advance(2 * DELAY);
         return acquisition;
     }
 
-    List<Want> wantAll(List<String> nodes, Resource resource) {
-        List<Want> wants = new ArrayList<>();
-        nodes.forEach(node -> wants.add(want(node, resource)));
-        return wants;
+    List<TrackedAcquisition> requestAll(List<String> nodes, Resource resource) {
+        List<TrackedAcquisition> acquisitions = new ArrayList<>();
+        nodes.forEach(node -> acquisitions.add(request(node, resource)));
+        return acquisitions;
     }
 }

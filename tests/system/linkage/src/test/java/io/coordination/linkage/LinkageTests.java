@@ -49,7 +49,7 @@ class LinkageTests {
             """;
 
     @Test
-    void theOldestSpringBootHasEverythingThatTheProductUses() {
+    void oldestSpringBootProvidesEverythingUsed() {
         List<String> missing = PRODUCT.stream()
                 .flatMap(type -> Stream.concat(missingTypes(type), missingMembers(type))
                         // Other system tests run applications without Jackson 3
@@ -70,7 +70,7 @@ class LinkageTests {
      * {@code Nullable}.
      */
     @Test
-    void optionalParametersOfEndpointsAreOptional() {
+    void nullableEndpointParametersAreOptional() {
         assertThat(PRODUCT.stream()
                         .filter(type -> type.isMetaAnnotatedWith(Endpoint.class))
                         .flatMap(type -> type.getMethods().stream())
@@ -93,12 +93,12 @@ class LinkageTests {
     private static Stream<String> missingMembers(JavaClass type) {
         return type.getAccessesFromSelf().stream()
                 .map(JavaAccess::getTarget)
-                .filter(member -> isOfALibrary(member.getOwner())
+                .filter(member -> isLibraryType(member.getOwner())
                         && member.resolveMember().isEmpty())
                 .map(member -> member.getOwner().getName() + "." + member.getName());
     }
 
-    private static boolean isOfALibrary(JavaClass type) {
+    private static boolean isLibraryType(JavaClass type) {
         return !type.isArray() && !type.getName().matches("(java|io\\.coordination)\\..*") && exists(type);
     }
 

@@ -74,11 +74,11 @@ record Database(Server server, String url) {
                                     + " where table_schema = ? and lower(table_name) like 'coordination%'",
                             row -> {
                                 tables.add(row.getString(1));
-                                List<String> facts = new ArrayList<>();
+                                List<String> values = new ArrayList<>();
                                 for (int column = 1; column <= row.getMetaData().getColumnCount(); column++) {
-                                    facts.add(row.getString(column));
+                                    values.add(row.getString(column));
                                 }
-                                lines.add(String.join(" ", facts));
+                                lines.add(String.join(" ", values));
                             },
                             connection.getSchema() == null ? connection.getCatalog() : connection.getSchema());
             for (String table : tables) {

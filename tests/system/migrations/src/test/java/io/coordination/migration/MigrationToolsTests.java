@@ -52,7 +52,7 @@ class MigrationToolsTests {
     }
 
     @Test
-    void theseTestsHaveTheLinesOfTheManual() throws IOException {
+    void configurationMatchesTheManual() throws IOException {
         List<String> examples = Pattern.compile("(?s)```yaml\n(.*?)```")
                 .matcher(Files.readString(Path.of("../../../docs/tables.md")))
                 .results()
@@ -76,7 +76,7 @@ class MigrationToolsTests {
         "liquibase, MARIADB, false",
         "liquibase, MYSQL, false"
     })
-    void everyFeatureWorksAtTheFirstStart(String tool, Server server, boolean isLazy, CapturedOutput output) {
+    void everyFeatureWorksOnFirstStartup(String tool, Server server, boolean isLazy, CapturedOutput output) {
         Database database = server.emptyDatabase();
         try (ConfigurableApplicationContext started = Shop.start(
                 database,
@@ -94,7 +94,7 @@ class MigrationToolsTests {
                             .containsExactlyInAnyOrder("lock", "fence", "inbox", "once", "operation", "job"));
             assertThat(beansWithTables(started.getBeanFactory()))
                     .contains("coordinationNodeIdClaim", "coordinationJobStore", "coordinationMailbox")
-                    .allMatch(bean -> comesAfterMigrations(started.getBeanFactory(), bean));
+                    .allMatch(bean -> dependsOnMigrations(started.getBeanFactory(), bean));
         }
         assertThat(database.schema()).isEqualTo(Database.automaticSchema(server));
         assertThat(output).doesNotContain("from the jar of the starter");
@@ -111,7 +111,7 @@ class MigrationToolsTests {
                 .toList();
     }
 
-    private static boolean comesAfterMigrations(ConfigurableListableBeanFactory beans, String bean) {
+    private static boolean dependsOnMigrations(ConfigurableListableBeanFactory beans, String bean) {
         Set<String> earlier = new HashSet<>();
         addDependencies(beans, bean, earlier);
         return earlier.contains("flywayInitializer") || earlier.contains("liquibase");
@@ -126,7 +126,7 @@ class MigrationToolsTests {
     }
 
     @Test
-    void withRedisThePlaceOfStatesIsChosenAfterTheMigration(CapturedOutput output) {
+    void withRedisStateLocationIsChosenAfterMigration(CapturedOutput output) {
         try (ConfigurableApplicationContext started = Shop.start(
                 Server.H2.emptyDatabase(),
                 List.of(EarlyBean.class, Shop.class),
@@ -159,7 +159,7 @@ class MigrationToolsTests {
     }
 
     @Test
-    void theApplicationKeepsAllVersionNumbers(@TempDir Path later) throws IOException {
+    void applicationKeepsAllVersionNumbers(@TempDir Path later) throws IOException {
         Database database = Server.H2.emptyDatabase();
         migrate(database, FLYWAY);
         Files.writeString(later.resolve("V2__sales.sql"), "create table sale (id bigint primary key);");
@@ -177,7 +177,7 @@ class MigrationToolsTests {
     }
 
     @Test
-    void aVersionWithoutTheLineStartsIfItIgnoresMissingMigrations() {
+    void rollbackStartsIfMissingMigrationsAreIgnored() {
         Database database = Server.H2.emptyDatabase();
         migrate(database, FLYWAY);
 
@@ -203,7 +203,7 @@ class MigrationToolsTests {
 
     @ParameterizedTest
     @EnumSource
-    void flywayRunsCopiesOfTheScriptsOfTheReleases(Server server, @TempDir Path folder) throws IOException {
+    void flywayRunsCopiesOfReleaseScripts(Server server, @TempDir Path folder) throws IOException {
         Database database = server.emptyDatabase();
         for (int minor = 1; minor <= 3; minor++) {
             Files.writeString(

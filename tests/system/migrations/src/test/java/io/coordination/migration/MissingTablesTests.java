@@ -34,7 +34,7 @@ class MissingTablesTests {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    private static final String[] OTHER_NAMES = {
+    private static final String[] CUSTOM_TABLE_NAMES = {
         "coordination.jdbc.lock-table=shop_lock",
         "coordination.jdbc.fence-table=shop_fence",
         "coordination.jdbc.inbox-table=shop_inbox",
@@ -50,9 +50,9 @@ class MissingTablesTests {
      *
      * @param table the table name without the prefix
      */
-    private record Use(String feature, String table, String column, ThrowingCallable call) {}
+    private record TableUsage(String feature, String table, String column, ThrowingCallable call) {}
 
-    private static List<Use> uses(ConfigurableApplicationContext started, Database database, String prefix) {
+    private static List<TableUsage> usages(ConfigurableApplicationContext started, Database database, String prefix) {
         Shop shop = started.getBean(Shop.class);
         Inbox inbox = started.getBean(Inbox.class);
         MessageId message = new MessageId(new ProcessId("box", 1), 1);
@@ -60,66 +60,66 @@ class MissingTablesTests {
         var mailbox = new TableMailbox(database.dataSource(), new MailboxTable(prefix + "mailbox"), TIMEOUT);
         var jobs = new JdbcJobStore(database.dataSource(), new JobTable(prefix + "job", ""), TIMEOUT);
         return List.of(
-                new Use("locks", "lock", "lease_until", shop::reserve),
-                new Use("discovery", "lock", "lease_until", started.getBean(Registry.class)::list),
-                new Use("fencing", "fence", "token", shop::write),
-                new Use(
+                new TableUsage("locks", "lock", "lease_until", shop::reserve),
+                new TableUsage("discovery", "lock", "lease_until", started.getBean(Registry.class)::list),
+                new TableUsage("fencing", "fence", "token", shop::write),
+                new TableUsage(
                         "states",
                         "state",
                         "stamp",
                         () -> started.getBean(SharedStateStore.class).load("order", "1")),
-                new Use("inbox", "inbox", "last_number", () -> inbox.handleOnce("board", message, () -> {})),
-                new Use("inbox senders", "inbox", "sender", inbox::senders),
-                new Use("outbox", "outbox", "topic", shop::sell),
-                new Use("durable topics", "outbox_log", "payload", shop::sell),
-                new Use("listeners", "outbox_cursor", "seen_at", started.getBean(DurableListeners.class)::backlogs),
-                new Use("mailbox", "mailbox", "packet", () -> mailbox.send(List.of(new Packet("other", "text")))),
-                new Use("intents", "operation", "arguments", shop::charge),
-                new Use("verdicts", "operation_end", "outcome", shop::charge),
-                new Use("jobs", "job", "state", () -> jobs.read(List.of("invoices"))));
+                new TableUsage("inbox", "inbox", "last_number", () -> inbox.handleOnce("board", message, () -> {})),
+                new TableUsage("inbox senders", "inbox", "sender", inbox::senders),
+                new TableUsage("outbox", "outbox", "topic", shop::sell),
+                new TableUsage("durable topics", "outbox_log", "payload", shop::sell),
+                new TableUsage("listeners", "outbox_cursor", "seen_at", started.getBean(DurableListeners.class)::backlogs),
+                new TableUsage("mailbox", "mailbox", "packet", () -> mailbox.send(List.of(new Packet("other", "text")))),
+                new TableUsage("intents", "operation", "arguments", shop::charge),
+                new TableUsage("verdicts", "operation_end", "outcome", shop::charge),
+                new TableUsage("jobs", "job", "state", () -> jobs.read(List.of("invoices"))));
     }
 
     @ParameterizedTest
     @CsvSource({"H2, coordination_", "POSTGRESQL, shop_", "MARIADB, coordination_", "MYSQL, shop_"})
-    void aRunningApplicationSaysWhatToDo(Server server, String prefix) {
+    void runningApplicationReportsRemedy(Server server, String prefix) {
         Database database = withTables(server, prefix);
         try (ConfigurableApplicationContext started = start(database, prefix)) {
-            for (Use use : uses(started, database, prefix)) {
-                withoutTable(database, prefix, use);
-                withoutColumn(database, prefix, use);
+            for (TableUsage usage : usages(started, database, prefix)) {
+                withoutTable(database, prefix, usage);
+                withoutColumn(database, prefix, usage);
             }
         }
     }
 
-    private static void withoutTable(Database database, String prefix, Use use) {
-        String table = prefix + use.table();
+    private static void withoutTable(Database database, String prefix, TableUsage usage) {
+        String table = prefix + usage.table();
         database.jdbc().execute("alter table " + table + " rename to away");
-        Throwable failure = failureOf(use);
+        Throwable failure = failureOf(usage);
         database.jdbc().execute("alter table away rename to " + table);
 
-        assertThat(failure).as(use.feature()).message().contains(advice(database.server(), prefix, use.table()));
+        assertThat(failure).as(usage.feature()).message().contains(advice(database.server(), prefix, usage.table()));
     }
 
-    private static void withoutColumn(Database database, String prefix, Use use) {
-        String rename = "alter table " + prefix + use.table() + " rename column ";
-        database.jdbc().execute(rename + use.column() + " to away");
-        Throwable failure = failureOf(use);
-        database.jdbc().execute(rename + "away to " + use.column());
+    private static void withoutColumn(Database database, String prefix, TableUsage usage) {
+        String rename = "alter table " + prefix + usage.table() + " rename column ";
+        database.jdbc().execute(rename + usage.column() + " to away");
+        Throwable failure = failureOf(usage);
+        database.jdbc().execute(rename + "away to " + usage.column());
 
         assertThat(failure)
-                .as(use.feature())
+                .as(usage.feature())
                 .message()
                 .contains(
-                        prefix + use.table(),
+                        prefix + usage.table(),
                         "lacks a column",
                         database.server().scriptOfAllTables())
-                .containsIgnoringCase(use.column())
+                .containsIgnoringCase(usage.column())
                 .doesNotContain("Create it", "initialize-schema");
     }
 
     /** The exception of a durable operation reports its outcome, and the cause reports the reason. */
-    private static Throwable failureOf(Use use) {
-        Throwable failure = catchThrowable(use.call());
+    private static Throwable failureOf(TableUsage usage) {
+        Throwable failure = catchThrowable(usage.call());
         return failure instanceof DurableOperationException ? failure.getCause() : failure;
     }
 
@@ -134,7 +134,7 @@ class MissingTablesTests {
         "MYSQL, coordination_, operation_owner",
         "H2, shop_, operation_lock"
     })
-    void theStartFailsWithoutATableThatItNeeds(Server server, String prefix, String table) {
+    void startupFailsWithoutRequiredTable(Server server, String prefix, String table) {
         Database database = withTables(server, prefix);
         database.jdbc().execute("drop table " + prefix + table);
 
@@ -146,7 +146,7 @@ class MissingTablesTests {
     }
 
     @Test
-    void theLogWarnsOfTablesThatAreOptional(CapturedOutput output) {
+    void missingOptionalTablesLogWarning(CapturedOutput output) {
         Database database = withTables(Server.MARIADB, "shop_");
         database.jdbc().execute("drop table shop_job, shop_mailbox");
 
@@ -161,7 +161,7 @@ class MissingTablesTests {
     }
 
     @Test
-    void aUserWhoMayNotCreateTablesIsToldTheScript() {
+    void missingCreatePrivilegeErrorNamesScript() {
         Database database = Server.POSTGRESQL.emptyDatabase();
         database.jdbc().execute("revoke create on schema public from public; create role guest login");
         Database asGuest = new Database(Server.POSTGRESQL, database.url().replace("user=postgres", "user=guest"));
@@ -184,6 +184,6 @@ class MissingTablesTests {
     }
 
     private static ConfigurableApplicationContext start(Database database, String prefix) {
-        return Shop.start(database, List.of(Shop.class), prefix.equals("shop_") ? OTHER_NAMES : new String[0]);
+        return Shop.start(database, List.of(Shop.class), prefix.equals("shop_") ? CUSTOM_TABLE_NAMES : new String[0]);
     }
 }

@@ -33,7 +33,7 @@ class ScriptsTests {
 
     @ParameterizedTest
     @EnumSource
-    void theScriptsOfTheReleasesCreateAllTables(Server server) {
+    void releaseScriptsCreateAllTables(Server server) {
         Database database = server.emptyDatabase();
         List.of("0.1", "0.2", "0.3").forEach(release -> database.run(server.scriptOf(release)));
 
@@ -42,7 +42,7 @@ class ScriptsTests {
 
     @ParameterizedTest
     @EnumSource
-    void oneScriptUpdatesTheTablesOfRelease02(Server server) throws IOException {
+    void oneScriptUpdatesTablesOfRelease02(Server server) throws IOException {
         Database database = createdBy("0.2", server).run(server.scriptOf("0.3"));
 
         assertThat(database.schema()).isEqualTo(Database.automaticSchema(server));
@@ -51,7 +51,7 @@ class ScriptsTests {
     /** With this column, ids are computed differently, so existing locks, tokens and states would not be found. */
     @ParameterizedTest
     @EnumSource
-    void theTablesOfRelease01StayWithoutTheColumnApplication(Server server) throws IOException {
+    void tablesOfRelease01GetNoApplicationColumn(Server server) throws IOException {
         Database database = createdBy("0.1", server).run(server.scriptOf("0.2")).run(server.scriptOf("0.3"));
         List<String> expected = Database.automaticSchema(server).stream()
                 .filter(line -> !line.matches("coordination_(lock|fence|state) application .*"))
@@ -77,7 +77,7 @@ class ScriptsTests {
     }
 
     @Test
-    void theClientOfMariaDbRunsTheScripts() throws Exception {
+    void mariaDbClientRunsTheScripts() throws Exception {
         Database database = Server.MARIADB.emptyDatabase();
         Path client = Path.of(database.jdbc().queryForObject("select @@basedir", String.class), "bin", "mariadb");
         URI address = address(database);

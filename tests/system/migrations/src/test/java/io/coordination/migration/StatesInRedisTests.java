@@ -35,7 +35,7 @@ class StatesInRedisTests {
     static class Application {}
 
     @Test
-    void anEmptyTableDoesNotTakeTheStates() throws Exception {
+    void emptyTableLeavesStatesInRedis() throws Exception {
         Database database = Server.H2.emptyDatabase();
         Object unused = inRedis("first").replace("order", "1", "", PAID);
         database.run(Server.H2.scriptOfAllTables());
@@ -47,7 +47,7 @@ class StatesInRedisTests {
     }
 
     @Test
-    void aTableWithStatesKeepsThem() throws Exception {
+    void tableWithStatesStaysInUse() throws Exception {
         Database database = Server.H2.emptyDatabase().run(Server.H2.scriptOfAllTables());
         try (ConfigurableApplicationContext started = start(database, "second")) {
             Object unused = started.getBean(SharedStateStore.class).replace("order", "1", "", PAID);
@@ -65,12 +65,12 @@ class StatesInRedisTests {
         var server = new RedisStandaloneConfiguration(
                 "localhost", RealRedis.connections().getPort());
         // By default, Jedis times out after two seconds
-        var patient = JedisClientConfiguration.builder()
+        var longTimeouts = JedisClientConfiguration.builder()
                 .connectTimeout(Duration.ofMinutes(1))
                 .readTimeout(Duration.ofMinutes(1))
                 .build();
         return Stream.of(
-                new JedisConnectionFactory(server, patient), RealRedis.cluster().connections());
+                new JedisConnectionFactory(server, longTimeouts), RealRedis.cluster().connections());
     }
 
     @ParameterizedTest
@@ -88,12 +88,12 @@ class StatesInRedisTests {
     }
 
     @Test
-    void aUserWhoMayNotScanFindsNoStates() {
+    void userWithoutScanPermissionFindsNoStates() {
         try (var admin = RealRedis.connections().getConnection()) {
-            byte[][] words = Stream.of("SETUSER guest on >secret ~* +@all -scan".split(" "))
-                    .map(word -> word.getBytes(StandardCharsets.UTF_8))
+            byte[][] arguments = Stream.of("SETUSER guest on >secret ~* +@all -scan".split(" "))
+                    .map(argument -> argument.getBytes(StandardCharsets.UTF_8))
                     .toArray(byte[][]::new);
-            Object unused = admin.execute("ACL", words);
+            Object unused = admin.execute("ACL", arguments);
         }
         var server = new RedisStandaloneConfiguration(
                 "localhost", RealRedis.connections().getPort());

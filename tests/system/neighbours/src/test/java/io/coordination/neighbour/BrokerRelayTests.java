@@ -29,7 +29,7 @@ class BrokerRelayTests {
     }
 
     @Test
-    void aRelayCannotSpanTheInstances() {
+    void brokerRelayCannotSpanInstances() {
         assertThatThrownBy(() -> SpringApplication.run(
                         WithRelay.class, "--server.port=0", "--coordination.websocket.span-instances=true"))
                 .rootCause()
@@ -37,7 +37,7 @@ class BrokerRelayTests {
     }
 
     @Test
-    void withoutABrokerNothingIsLoaded() {
+    void nothingIsLoadedWithoutBroker() {
         try (var app = SpringApplication.run(
                 Cluster.Plain.class, "--server.port=0", "--coordination.websocket.span-instances=true")) {
             assertThat(app.getBeanDefinitionNames()).noneMatch(name -> name.contains("Spanning"));

@@ -33,9 +33,9 @@ final class Cluster implements AutoCloseable {
 
     private static final Resource LOCK = Resource.named("neighbour");
 
-    private static final Ports FREE = new Ports(ProcessHandle.current().pid());
-    private static final int APP_PORT = FREE.next();
-    private static final int PLAIN_PORT = FREE.next();
+    private static final Ports FREE_PORTS = new Ports(ProcessHandle.current().pid());
+    private static final int APP_PORT = FREE_PORTS.next();
+    private static final int PLAIN_PORT = FREE_PORTS.next();
     private static final ConfigurableApplicationContext PLAIN = start(Plain.class, WebApplicationType.NONE, "plain");
 
     private final HttpClient http = HttpClient.newHttpClient();
@@ -43,15 +43,15 @@ final class Cluster implements AutoCloseable {
 
     Cluster(Class<?> application, WebApplicationType type, String... settings) {
         app = start(application, type, "app", settings);
-        for (ConfigurableApplicationContext one : List.of(app, PLAIN)) {
+        for (ConfigurableApplicationContext instance : List.of(app, PLAIN)) {
             Awaitility.await()
                     .atMost(Duration.ofSeconds(60))
-                    .until(() -> one.getBean(PeerLeaseStore.class).state() == PeerState.READY);
+                    .until(() -> instance.getBean(PeerLeaseStore.class).state() == PeerState.READY);
         }
     }
 
     /** Asserts that each of the two instances excludes the other. */
-    void assertThatLocksHold() throws InterruptedException {
+    void assertLocksAreExclusive() throws InterruptedException {
         for (ConfigurableApplicationContext holder : List.of(app, PLAIN)) {
             ConfigurableApplicationContext other = holder == app ? PLAIN : app;
             Lease lease = locks(holder).acquire(LOCK);
@@ -103,13 +103,13 @@ final class Cluster implements AutoCloseable {
         arguments.add("--coordination.peers.address=localhost");
         arguments.add("--coordination.peers.secret=a secret for tests only");
         arguments.add("--coordination.peers.grant=5s");
-        SpringApplication starting = new SpringApplication(application);
-        starting.setWebApplicationType(type);
-        return starting.run(arguments.toArray(String[]::new));
+        SpringApplication springApplication = new SpringApplication(application);
+        springApplication.setWebApplicationType(type);
+        return springApplication.run(arguments.toArray(String[]::new));
     }
 
     static int freePort() {
-        return FREE.next();
+        return FREE_PORTS.next();
     }
 
     @Configuration(proxyBeanMethods = false)

@@ -18,7 +18,7 @@ class DevToolsTests {
 
     @Test
     @Timeout(180)
-    void anApplicationThatIsRestartedListensAgainAndItsTokensRise() throws Exception {
+    void restartedApplicationRebindsAndTokensIncrease() throws Exception {
         Process child = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-XX:TieredStopAtLevel=1",
@@ -32,17 +32,17 @@ class DevToolsTests {
                         "--coordination.peers.grant=1s")
                 .redirectErrorStream(true)
                 .start();
-        String said;
+        String output;
         try {
-            said = new String(child.getInputStream().readAllBytes(), UTF_8);
+            output = new String(child.getInputStream().readAllBytes(), UTF_8);
             assertThat(child.waitFor(30, TimeUnit.SECONDS)).isTrue();
         } finally {
             child.destroyForcibly();
         }
 
-        List<MatchResult> runs = LINE.matcher(said).results().toList();
+        List<MatchResult> runs = LINE.matcher(output).results().toList();
         assertThat(runs)
-                .as(said)
+                .as(output)
                 .hasSize(2)
                 .allSatisfy(run -> assertThat(run.group(3)).isEqualTo("RestartClassLoader"));
         assertThat(Long.parseLong(runs.get(1).group(2)))

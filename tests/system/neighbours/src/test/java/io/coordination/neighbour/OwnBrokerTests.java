@@ -37,11 +37,11 @@ import org.springframework.web.socket.messaging.WebSocketStompClient;
 class OwnBrokerTests {
 
     @Test
-    void itsTopicsDeliverAndItsListenersHearNothingOfPeers() throws Exception {
+    void applicationBrokerIsUnaffectedByPeerLinks() throws Exception {
         try (Cluster cluster = new Cluster(WithBroker.class, WebApplicationType.SERVLET)) {
-            cluster.assertThatLocksHold();
+            cluster.assertLocksAreExclusive();
             Events events = cluster.app.getBean(Events.class);
-            assertThat(events.heard).isEmpty();
+            assertThat(events.received).isEmpty();
 
             String url = "ws://localhost:" + cluster.app.getEnvironment().getRequiredProperty("local.server.port")
                     + "/stomp";
@@ -49,7 +49,7 @@ class OwnBrokerTests {
             client.setMessageConverter(new StringMessageConverter());
             StompSession session = client.connectAsync(url, new StompSessionHandlerAdapter() {})
                     .get(30, TimeUnit.SECONDS);
-            BlockingQueue<String> heard = new ArrayBlockingQueue<>(100);
+            BlockingQueue<String> received = new ArrayBlockingQueue<>(100);
             session.subscribe("/topic/seats", new StompFrameHandler() {
                 @Override
                 public Type getPayloadType(StompHeaders headers) {
@@ -58,15 +58,15 @@ class OwnBrokerTests {
 
                 @Override
                 public void handleFrame(StompHeaders headers, Object payload) {
-                    heard.offer(String.valueOf(payload));
+                    received.offer(String.valueOf(payload));
                 }
             });
             SimpMessagingTemplate template = cluster.app.getBean(SimpMessagingTemplate.class);
             Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> {
                 template.convertAndSend("/topic/seats", "sold");
-                return "sold".equals(heard.poll(50, TimeUnit.MILLISECONDS));
+                return "sold".equals(received.poll(50, TimeUnit.MILLISECONDS));
             });
-            assertThat(events.heard).isNotEmpty();
+            assertThat(events.received).isNotEmpty();
             session.disconnect();
         }
     }
@@ -101,11 +101,11 @@ class OwnBrokerTests {
 
     static class Events {
 
-        final Queue<AbstractSubProtocolEvent> heard = new ConcurrentLinkedQueue<>();
+        final Queue<AbstractSubProtocolEvent> received = new ConcurrentLinkedQueue<>();
 
         @EventListener
-        void happened(AbstractSubProtocolEvent event) {
-            heard.add(event);
+        void onEvent(AbstractSubProtocolEvent event) {
+            received.add(event);
         }
     }
 }

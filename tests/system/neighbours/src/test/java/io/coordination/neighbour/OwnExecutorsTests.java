@@ -24,12 +24,12 @@ import org.springframework.scheduling.annotation.EnableScheduling;
 class OwnExecutorsTests {
 
     @Test
-    void theExecutorsOfTheApplicationAreWhatTheyAreWithoutPeers() throws Exception {
+    void peersDoNotChangeApplicationExecutors() throws Exception {
         try (Cluster cluster = new Cluster(Scheduling.class, WebApplicationType.SERVLET);
                 ConfigurableApplicationContext without = new SpringApplicationBuilder(Scheduling.class)
                         .web(WebApplicationType.SERVLET)
                         .run("--server.port=0", "--coordination.store=local")) {
-            cluster.assertThatLocksHold();
+            cluster.assertLocksAreExclusive();
 
             for (Class<?> type : new Class<?>[] {
                 Executor.class, TaskScheduler.class, ScheduledExecutorService.class, MessageChannel.class
@@ -41,16 +41,16 @@ class OwnExecutorsTests {
     }
 
     @Test
-    void anExecutorOfItsOwnStaysTheOnlyOne() throws Exception {
+    void customExecutorRemainsTheOnlyOne() throws Exception {
         try (Cluster cluster = new Cluster(OwnExecutor.class, WebApplicationType.SERVLET)) {
-            cluster.assertThatLocksHold();
+            cluster.assertLocksAreExclusive();
 
             assertThat(namesOf(cluster.app, Executor.class)).containsExactly("own");
         }
     }
 
     @Test
-    void thereAreNoPeersWhereNoneAreListed() {
+    void peersAreNotConfiguredWithoutMembers() {
         try (ConfigurableApplicationContext without = new SpringApplicationBuilder(Scheduling.class)
                 .web(WebApplicationType.NONE)
                 .run("--coordination.store=local")) {

@@ -16,9 +16,9 @@ import org.springframework.web.bind.annotation.RestController;
 class OwnSecurityTests {
 
     @Test
-    void whereSpringBootProtectsEverythingItGoesOnDoingSo() throws Exception {
+    void defaultSecurityStillProtectsEverything() throws Exception {
         try (Cluster cluster = new Cluster(Protected.class, WebApplicationType.SERVLET)) {
-            cluster.assertThatLocksHold();
+            cluster.assertLocksAreExclusive();
 
             assertThat(cluster.status("/")).isEqualTo(401);
             assertThat(cluster.status("/coordination")).isEqualTo(401);
@@ -27,9 +27,9 @@ class OwnSecurityTests {
     }
 
     @Test
-    void aChainOfItsOwnIsTheOnlyOne() throws Exception {
+    void customFilterChainRemainsTheOnlyOne() throws Exception {
         try (Cluster cluster = new Cluster(OwnChain.class, WebApplicationType.SERVLET)) {
-            cluster.assertThatLocksHold();
+            cluster.assertLocksAreExclusive();
 
             assertThat(cluster.app.getBeansOfType(SecurityFilterChain.class)).containsOnlyKeys("chain");
             assertThat(cluster.status("/open")).isEqualTo(200);

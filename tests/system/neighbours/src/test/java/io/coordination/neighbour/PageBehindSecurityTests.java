@@ -65,7 +65,7 @@ class PageBehindSecurityTests {
     }
 
     @Test
-    void anActionNeedsItsTokenEndsOnlyItsLeaseAndIsLoggedWithTheUser(CapturedOutput log) throws Exception {
+    void actionRequiresItsTokenAndIsLoggedWithUser(CapturedOutput log) throws Exception {
         try (var app = start(EXPOSED, "--coordination.page.actions=true")) {
             DistributedLockManager locks = app.getBean(DistributedLockManager.class);
             Lease lease = locks.acquire(Resource.named("order"));
@@ -98,14 +98,14 @@ class PageBehindSecurityTests {
     }
 
     @Test
-    void itIsNotThereByDefault() {
+    void pageIsNotExposedByDefault() {
         try (var app = start()) {
             assertThat(app.containsBean("coordinationPageEndpoint")).isFalse();
         }
     }
 
     @Test
-    void aReactiveServerHasItToo() throws Exception {
+    void pageWorksOnReactiveServer() throws Exception {
         try (var app = start(EXPOSED, "--spring.main.web-application-type=reactive")) {
             assertThat(app.getClass().getName()).contains("Reactive");
             assertThat(get("text/html")).startsWith("<!doctype html>").hasSizeLessThan(100_000);

@@ -45,7 +45,7 @@ class ReplacedBeansTests {
 
     @Nested
     @SpringBootTest(classes = App.class, properties = "coordination.store=local")
-    class ByAMock {
+    class ReplacedByMock {
 
         @MockitoBean
         private Orders orders;
@@ -66,7 +66,7 @@ class ReplacedBeansTests {
         }
 
         @Test
-        void itIsGivenNoMessages() {
+        void mockReceivesNoMessages() {
             messages.publish("orders", "17", PublishOptions.defaults().withGuarantee(Guarantee.HANDLED))
                     .toCompletableFuture()
                     .join();
@@ -76,9 +76,9 @@ class ReplacedBeansTests {
 
     @Nested
     @SpringBootTest(
-            classes = {App.class, MockOfABeanMethod.class},
+            classes = {App.class, MockConfiguration.class},
             properties = "coordination.store=local")
-    class ByTheMockOfABeanMethod {
+    class ReplacedByMockFromBeanMethod {
 
         @Autowired
         private Orders orders;
@@ -92,7 +92,7 @@ class ReplacedBeansTests {
 
     @Nested
     @SpringBootTest(classes = App.class, properties = "coordination.store=local")
-    class BySomethingElse {
+    class ReplacedByTestBean {
 
         @TestBean
         private Orders orders;
@@ -114,7 +114,7 @@ class ReplacedBeansTests {
 
     @Nested
     @SpringBootTest(classes = App.class, properties = "coordination.store=local")
-    class ByASpy {
+    class ReplacedBySpy {
 
         @MockitoSpyBean
         private Orders orders;
@@ -140,7 +140,7 @@ class ReplacedBeansTests {
                 CrossInstanceSynchronizer.class,
                 InstanceCoordinator.class
             })
-    void beansOfOursMayBeMocksAsWell(Class<?> type, CapturedOutput output) {
+    void starterBeansCanBeMocked(Class<?> type, CapturedOutput output) {
         ConfigurableApplicationContext app = start(type);
         app.pause();
         app.restart();
@@ -193,7 +193,7 @@ class ReplacedBeansTests {
     }
 
     @Configuration(proxyBeanMethods = false)
-    static class MockOfABeanMethod {
+    static class MockConfiguration {
 
         @Bean
         @Primary

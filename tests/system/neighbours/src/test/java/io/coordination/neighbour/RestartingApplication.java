@@ -41,8 +41,8 @@ public class RestartingApplication {
     }
 
     private static void lock(DistributedLockManager locks, int run) {
-        LockOptions patient = LockOptions.defaults().withWaitAtMost(Duration.ofSeconds(30));
-        try (Lease lease = acquire(locks, patient)) {
+        LockOptions longWait = LockOptions.defaults().withWaitAtMost(Duration.ofSeconds(30));
+        try (Lease lease = acquire(locks, longWait)) {
             System.out.println("run " + run + " token " + lease.token() + " loader "
                     + RestartingApplication.class.getClassLoader().getClass().getSimpleName());
         } catch (InterruptedException e) {

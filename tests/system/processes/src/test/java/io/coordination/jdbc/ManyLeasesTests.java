@@ -27,13 +27,13 @@ class ManyLeasesTests {
     @ParameterizedTest
     @EnumSource(names = {"H2", "POSTGRESQL", "MARIADB", "REDIS", "REDIS_CLUSTER"})
     @Timeout(120)
-    void allAreRenewedInBatches(StoreAtHand.Kind kind) throws Exception {
-        StoreAtHand under = new StoreAtHand(kind);
+    void allLeasesAreRenewedInBatches(LeaseStoreFixture.Kind kind) throws Exception {
+        LeaseStoreFixture fixture = new LeaseStoreFixture(kind);
         SystemTimeSource time = new SystemTimeSource();
         LockOptions options = LockOptions.defaults().withLease(Duration.ofSeconds(15));
         try (SystemScheduler timer = new SystemScheduler(time);
                 ThreadedLeaseStore store =
-                        new ThreadedLeaseStore(under.store, "test", Duration.ofSeconds(30), time, timer);
+                        new ThreadedLeaseStore(fixture.store, "test", Duration.ofSeconds(30), time, timer);
                 DistributedLockManager locks =
                         new LockManagerBuilder().store(store).timeSource(time).build()) {
             List<Lease> leases = IntStream.range(0, LEASES)
@@ -42,19 +42,19 @@ class ManyLeasesTests {
                     .stream()
                     .map(CompletableFuture::join)
                     .toList();
-            long taken = time.nanos();
+            long acquiredAt = time.nanos();
 
             Awaitility.await("every lease has been renewed")
                     .atMost(Duration.ofMinutes(1))
                     .until(() -> leases.stream()
                             .allMatch(lease -> lease.state() == LeaseState.LOST
                                     || time.nanos() + lease.remaining().toNanos()
-                                            > taken + options.lease().toNanos()));
+                                            > acquiredAt + options.lease().toNanos()));
 
             assertThat(leases).noneMatch(lease -> lease.state() == LeaseState.LOST);
             assertThat(store.counts().batches()).isLessThan(store.counts().requests() / 2);
         } finally {
-            under.close();
+            fixture.close();
         }
     }
 }

@@ -52,7 +52,7 @@ class SilentConnectionsTests {
 
     @ParameterizedTest
     @ValueSource(strings = {"Lettuce", "Jedis"})
-    void locksAndWakeUpsComeBackOnRedis(String client) throws Exception {
+    void locksAndWakeUpsRecoverOnRedis(String client) throws Exception {
         try (Firewall firewall = new Firewall(RealRedis.connections().getPort())) {
             RedisStandaloneConfiguration address = new RedisStandaloneConfiguration("localhost", firewall.port());
             RedisConnectionFactory factory = client.equals("Jedis")
@@ -62,11 +62,11 @@ class SilentConnectionsTests {
             try (DedicatedRedisConnections connections = new DedicatedRedisConnections(factory);
                     RedisWakeUps wakeUps = new RedisWakeUps(connections, client, new ProcessId("a", 1))) {
                 RedisLeaseStore store = new RedisLeaseStore(connections, client, 0);
-                LeaseRequest held = StoreAtHand.request(SEAT, "a");
+                LeaseRequest held = LeaseStoreFixture.request(SEAT, "a");
                 store.acquire(held);
                 awaitWakeUp(wakeUps, client);
 
-                firewall.forget();
+                firewall.dropConnections();
 
                 awaitLocks(store, held);
                 awaitWakeUp(wakeUps, client);
@@ -78,7 +78,7 @@ class SilentConnectionsTests {
 
     @ParameterizedTest
     @EnumSource(names = {"POSTGRESQL", "MARIADB"})
-    void locksComeBackAndTheOutboxGivesUpOnADatabase(RealDatabase database) throws Exception {
+    void locksRecoverAndOutboxCallTimesOutOnADatabase(RealDatabase database) throws Exception {
         String url = database == RealDatabase.POSTGRESQL
                 ? ((PGSimpleDataSource) database.unpooled()).getURL() + "&user=postgres"
                 : ((MariaDbDataSource) database.unpooled()).getUrl();
@@ -86,75 +86,75 @@ class SilentConnectionsTests {
         LockTable table = StoppedClock.newTable(database.dataSource());
         RealDatabase.run(database.dataSource(), OutboxTable.SCRIPT, sql -> sql);
         try (Firewall firewall = new Firewall(port)) {
-            DataSource behind = new DriverManagerDataSource(url.replace(":" + port, ":" + firewall.port()));
-            try (DedicatedConnections connections = new DedicatedConnections(behind, table);
-                    Connection ofOutbox = behind.getConnection()) {
+            DataSource behindFirewall = new DriverManagerDataSource(url.replace(":" + port, ":" + firewall.port()));
+            try (DedicatedConnections connections = new DedicatedConnections(behindFirewall, table);
+                    Connection outboxConnection = behindFirewall.getConnection()) {
                 JdbcLeaseStore store = new JdbcLeaseStore(connections, table, Duration.ofSeconds(5), null);
                 JdbcOutbox outbox = new JdbcOutbox(
-                        new SingleConnectionDataSource(ofOutbox, true),
+                        new SingleConnectionDataSource(outboxConnection, true),
                         new OutboxTable(OutboxTable.DEFAULT_NAME, "shop"));
-                LeaseRequest held = StoreAtHand.request(SEAT, "a");
+                LeaseRequest held = LeaseStoreFixture.request(SEAT, "a");
                 store.acquire(held);
 
-                firewall.forget();
+                firewall.dropConnections();
 
-                CompletableFuture<?> silentCall = CompletableFuture.runAsync(outbox::senders);
+                CompletableFuture<?> hangingCall = CompletableFuture.runAsync(outbox::senders);
                 awaitLocks(store, held);
-                assertThatException().isThrownBy(silentCall::join).withCauseInstanceOf(DataAccessException.class);
+                assertThatException().isThrownBy(hangingCall::join).withCauseInstanceOf(DataAccessException.class);
             }
         }
     }
 
     private static void awaitLocks(BlockingLeaseStore store, LeaseRequest held) {
-        soon().until(() -> store.renew(held) instanceof RenewAnswer.Renewed);
-        soon().until(() -> store.acquire(StoreAtHand.request(SEAT, "b")) instanceof AcquireAnswer.Busy);
+        awaitRecovery().until(() -> store.renew(held) instanceof RenewAnswer.Renewed);
+        awaitRecovery().until(() -> store.acquire(LeaseStoreFixture.request(SEAT, "b")) instanceof AcquireAnswer.Busy);
     }
 
     private static void awaitWakeUp(RedisWakeUps wakeUps, String prefix) {
         Resource other = Resource.named(UUID.randomUUID().toString());
-        List<Resource> heard = new CopyOnWriteArrayList<>();
-        wakeUps.subscribe(heard::add);
-        soon().until(() -> {
+        List<Resource> received = new CopyOnWriteArrayList<>();
+        wakeUps.subscribe(received::add);
+        awaitRecovery().until(() -> {
             new StringRedisTemplate(RealRedis.connections())
                     .convertAndSend(prefix + ":wake-ups", SharedWakeUps.text(SharedWakeUps.EVERYBODY, other));
-            return heard.contains(other);
+            return received.contains(other);
         });
     }
 
-    private static ConditionFactory soon() {
+    private static ConditionFactory awaitRecovery() {
         return Awaitility.await().ignoreExceptions().atMost(Duration.ofSeconds(45));
     }
 
     private static final class Firewall implements AutoCloseable {
 
-        private final Wire earlier;
+        private final Wire oldConnections;
         private final Wire entrance;
         private final int server;
-        private volatile boolean hasForgotten;
+        private volatile boolean hasDropped;
 
         Firewall(int server) {
             this.server = server;
-            this.earlier = new Wire(0, server);
+            this.oldConnections = new Wire(0, server);
             this.entrance = new Wire(0, this::target);
         }
 
         private int target() {
-            return hasForgotten ? server : earlier.port();
+            return hasDropped ? server : oldConnections.port();
         }
 
         int port() {
             return entrance.port();
         }
 
-        void forget() {
-            hasForgotten = true;
-            earlier.silence(true, true);
+        void dropConnections() {
+            hasDropped = true;
+            oldConnections.silence(true, true);
         }
 
         @Override
         public void close() {
             entrance.close();
-            earlier.close();
+            oldConnections.close();
         }
     }
 }

@@ -58,23 +58,23 @@ final class Applications implements AutoCloseable {
     /**
      * Starts a process.
      *
-     * @param ownProperties properties that extend or override the defaults
+     * @param overrides properties that extend or override the defaults
      */
-    void start(Class<?> application, String node, Map<String, Object> ownProperties) throws IOException {
+    void start(Class<?> application, String node, Map<String, Object> overrides) throws IOException {
         Map<String, Object> properties = new HashMap<>();
         properties.put("coordination.node-id", node);
         properties.put("coordination.store", "jdbc");
         properties.put("coordination.locks.lease", Cluster.LEASE);
         properties.put("spring.datasource.hikari.maximum-pool-size", 5);
         properties.put("spring.datasource.url", database.url());
-        properties.putAll(ownProperties);
+        properties.putAll(overrides);
         List<String> arguments = new ArrayList<>(settings);
         properties.forEach((name, value) -> arguments.add("--" + name + "=" + value));
         processes.put(node, Jvm.start(application, arguments, logs.resolve(node + ".log")));
     }
 
     /** Returns the database URL with simulated network latency. */
-    String distantUrl() {
+    String delayedUrl() {
         return database.url() + "&socketFactory=" + DelayedSockets.class.getName();
     }
 
@@ -108,14 +108,14 @@ final class Applications implements AutoCloseable {
      * Makes a process acquire its lock and report {@code holds}, pauses it until another process has taken over the
      * lock, and then lets it attempt its transaction. The guard must reject that transaction.
      *
-     * @param writesOfOthers a query that counts the writes made by later holders
+     * @param laterWritesQuery a query that counts the writes made by later holders
      */
-    void assertReplacedHolderIsRefused(String node, String writesOfOthers) throws IOException, InterruptedException {
+    void assertReplacedHolderIsRefused(String node, String laterWritesQuery) throws IOException, InterruptedException {
         sendLine(node);
         await("the process holds its lock", () -> events().contains("holds"));
         signal(node, "STOP");
-        long before = number(writesOfOthers);
-        await("another process writes under that lock", () -> number(writesOfOthers) > before);
+        long before = queryLong(laterWritesQuery);
+        await("another process writes under that lock", () -> queryLong(laterWritesQuery) > before);
         signal(node, "CONT");
         sendLine(node);
         await("the process has attempted its transaction", () -> events().size() == 2);
@@ -128,15 +128,15 @@ final class Applications implements AutoCloseable {
      * {@code node}.
      */
     void awaitRows(String table, int rows, String... nodes) {
-        long last = number("select coalesce(max(id), 0) from " + table);
+        long last = queryLong("select coalesce(max(id), 0) from " + table);
         for (String node : nodes) {
             await(
                     node + " makes progress",
-                    () -> number("select count(*) from " + table + " where id > ? and node = ?", last, node) >= rows);
+                    () -> queryLong("select count(*) from " + table + " where id > ? and node = ?", last, node) >= rows);
         }
     }
 
-    long number(String query, Object... arguments) {
+    long queryLong(String query, Object... arguments) {
         return Objects.requireNonNull(jdbc.queryForObject(query, Long.class, arguments));
     }
 

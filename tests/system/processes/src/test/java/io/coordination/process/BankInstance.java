@@ -54,11 +54,11 @@ class BankInstance {
         BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         while (input.readLine() != null) {
             // Without a lease frame, only the guard checks the leases before the commit
-            try (Lease both =
+            try (Lease lease =
                     started.getBean(DistributedLockManager.class).acquireAll(List.of(account(0), account(1)))) {
                 bank.report("holds");
                 if (input.readLine() != null) {
-                    bank.transferUnder(both, 0, 1, 1);
+                    bank.transferUnder(lease, 0, 1, 1);
                     bank.report("committed");
                 }
             } catch (StaleTokenException stale) {
@@ -73,8 +73,8 @@ class BankInstance {
         while (true) {
             try {
                 bank.transfer(random.nextInt(1, ACCOUNTS), random.nextInt(1, ACCOUNTS), random.nextInt(1, 100));
-            } catch (RuntimeException failed) {
-                log.info("A transfer failed: {}", failed.toString());
+            } catch (RuntimeException failure) {
+                log.info("A transfer failed: {}", failure.toString());
             }
         }
     }
@@ -107,10 +107,10 @@ class BankInstance {
         }
 
         @Transactional
-        public void transferUnder(Lease both, int from, int to, int amount) {
-            guard.check(both);
-            add(both, from, -amount);
-            add(both, to, amount);
+        public void transferUnder(Lease lease, int from, int to, int amount) {
+            guard.check(lease);
+            add(lease, from, -amount);
+            add(lease, to, amount);
         }
 
         public void report(String event) {
@@ -118,11 +118,11 @@ class BankInstance {
         }
 
         /** Reads and writes in two statements, so that an overlapping transfer would be lost. */
-        private void add(Lease both, int id, int amount) {
+        private void add(Lease lease, int id, int amount) {
             long balance = Objects.requireNonNull(
                     jdbc.queryForObject("select balance from account where id = ?", Long.class, id));
             jdbc.update("update account set balance = ? where id = ?", balance + amount, id);
-            long token = Objects.requireNonNull(both.byResource().get(account(id)))
+            long token = Objects.requireNonNull(lease.byResource().get(account(id)))
                     .token()
                     .value();
             jdbc.update(

@@ -24,9 +24,9 @@ final class Buyers implements AutoCloseable {
     private static final int CLIENTS = 10;
 
     private static final int HOT_SEATS = 4;
-    private static final int TRIES = 4;
-    private static final int ONE_REPEATED_SUCCESS_IN = 10;
-    private static final int LONGEST_PAUSE_MILLIS = 600;
+    private static final int MAX_ATTEMPTS = 4;
+    private static final int REPEAT_SUCCESS_ONE_IN = 10;
+    private static final int MAX_PAUSE_MILLIS = 600;
     private static final Duration TIMEOUT = Duration.ofSeconds(4);
 
     /** A response that confirms a successful purchase. */
@@ -86,10 +86,10 @@ final class Buyers implements AutoCloseable {
     private void buy(Purchase purchase, int firstInstance, Random random) throws InterruptedException {
         String order = purchase + "-" + orders.incrementAndGet();
         String seat = purchase == Purchase.WITH_LOCK ? "seat-" + random.nextInt(HOT_SEATS) : "any";
-        for (int tried = 0; tried < TRIES; tried++) {
-            Thread.sleep(random.nextInt(LONGEST_PAUSE_MILLIS));
-            int port = ports.get((firstInstance + tried) % ports.size());
-            if (isConfirmed(port, purchase, order, seat) && random.nextInt(ONE_REPEATED_SUCCESS_IN) > 0) {
+        for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+            Thread.sleep(random.nextInt(MAX_PAUSE_MILLIS));
+            int port = ports.get((firstInstance + attempt) % ports.size());
+            if (isConfirmed(port, purchase, order, seat) && random.nextInt(REPEAT_SUCCESS_ONE_IN) > 0) {
                 return;
             }
         }

@@ -13,15 +13,15 @@ import java.util.concurrent.TimeUnit;
 /** The parent's handle to an {@link Instance} that runs as a separate process. Not thread-safe. */
 final class Child {
 
-    private static final long PATIENCE = 60;
+    private static final long TIMEOUT_SECONDS = 60;
 
     private final Run run;
     private final History history;
     private final Process process;
     private final Thread reader;
-    private final LinkedBlockingQueue<Line> answers = new LinkedBlockingQueue<>();
+    private final LinkedBlockingQueue<Line> responses = new LinkedBlockingQueue<>();
     private volatile long readyAt = Long.MAX_VALUE;
-    private volatile boolean isToEnd;
+    private volatile boolean isExitExpected;
 
     Child(Run run, String classPath, List<String> arguments, Path log, History history) {
         this.run = run;
@@ -33,7 +33,7 @@ final class Child {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        reader = new Thread(this::listen, "reader-" + run);
+        reader = new Thread(this::readOutput, "reader-" + run);
         reader.setDaemon(true);
         reader.start();
     }
@@ -55,10 +55,10 @@ final class Child {
         return readyAt;
     }
 
-    /** Sends a command that {@link Orders} understands. */
-    void tell(String order) {
+    /** Sends a command that {@link CommandHandler} understands. */
+    void send(String command) {
         try {
-            process.getOutputStream().write((order + "\n").getBytes(StandardCharsets.UTF_8));
+            process.getOutputStream().write((command + "\n").getBytes(StandardCharsets.UTF_8));
             process.getOutputStream().flush();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -66,16 +66,16 @@ final class Child {
     }
 
     /** Waits for the next response of the given kind to a command. */
-    Line answer(Kind kind) {
+    Line awaitResponse(Kind kind) {
         while (true) {
             Line line;
             try {
-                line = answers.poll(PATIENCE, TimeUnit.SECONDS);
+                line = responses.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
             } catch (InterruptedException e) {
                 throw new IllegalStateException("The test was interrupted unexpectedly.", e);
             }
             if (line == null) {
-                throw new IllegalStateException(run + " did not report " + kind + " within " + PATIENCE + " s.");
+                throw new IllegalStateException(run + " did not report " + kind + " within " + TIMEOUT_SECONDS + " s.");
             }
             if (line.kind() == kind) {
                 return line;
@@ -89,7 +89,7 @@ final class Child {
         signal("STOP");
     }
 
-    void goOn() {
+    void resume() {
         signal("CONT");
     }
 
@@ -103,19 +103,19 @@ final class Child {
     }
 
     private void end(String signal) {
-        isToEnd = true;
-        long alive = System.nanoTime();
+        isExitExpected = true;
+        long lastAliveAt = System.nanoTime();
         signal(signal);
         try {
-            if (!process.waitFor(PATIENCE, TimeUnit.SECONDS)) {
-                history.violated(run + " did not exit within " + PATIENCE + " s after SIG" + signal + ".");
+            if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+                history.addViolation(run + " did not exit within " + TIMEOUT_SECONDS + " s after SIG" + signal + ".");
                 process.destroyForcibly().waitFor();
             }
             reader.join();
         } catch (InterruptedException e) {
             throw new IllegalStateException("The test was interrupted unexpectedly.", e);
         }
-        run.ended(alive);
+        run.ended(lastAliveAt);
     }
 
     private void signal(String signal) {
@@ -136,30 +136,30 @@ final class Child {
 
     // ---- output
 
-    private void listen() {
+    private void readOutput() {
         try (BufferedReader lines = process.inputReader(StandardCharsets.UTF_8)) {
             for (String text = lines.readLine(); text != null; text = lines.readLine()) {
-                if (Line.isWhole(text)) {
-                    heard(Line.parse(text));
-                } else if (!isToEnd) {
-                    history.violated(run + " printed an incomplete line: " + text);
+                if (Line.isComplete(text)) {
+                    onLine(Line.parse(text));
+                } else if (!isExitExpected) {
+                    history.addViolation(run + " printed an incomplete line: " + text);
                 }
             }
         } catch (IOException | RuntimeException e) {
-            history.violated("Failed to read the output of " + run + ": " + e);
+            history.addViolation("Failed to read the output of " + run + ": " + e);
         }
-        if (!isToEnd) {
-            history.violated(run + " exited unexpectedly.");
+        if (!isExitExpected) {
+            history.addViolation(run + " exited unexpectedly.");
         }
     }
 
-    private void heard(Line line) {
+    private void onLine(Line line) {
         if (line.kind() == Kind.READY) {
             readyAt = line.at();
         }
-        history.heard(run, line);
-        if (line.kind() == Kind.LINKS || line.words().equals(Orders.WORDS) && line.kind() != Kind.HELD) {
-            answers.add(line);
+        history.record(run, line);
+        if (line.kind() == Kind.LINKS || line.detail().equals(CommandHandler.LEASE_DETAIL) && line.kind() != Kind.HELD) {
+            responses.add(line);
         }
     }
 }

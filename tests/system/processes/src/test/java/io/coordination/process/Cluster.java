@@ -30,13 +30,13 @@ final class Cluster implements AutoCloseable {
     static final Duration LEASE = Duration.ofSeconds(4);
 
     private static final String SEAT = "0";
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     final List<String> nodes;
     final boolean areListed;
     private final long seed;
     private final Product product;
-    private final List<String> more;
+    private final List<String> extraArguments;
     private final Path directory;
     private final History history = new History();
     private final Journal journal;
@@ -48,39 +48,39 @@ final class Cluster implements AutoCloseable {
     /**
      * Starts all instances with the peers store.
      *
-     * @param more additional arguments for all instances
+     * @param extraArguments additional arguments for all instances
      */
-    Cluster(String name, long seed, String... more) {
-        this(name, seed, Store.PEERS, Product.today(List.of()), more);
+    Cluster(String name, long seed, String... extraArguments) {
+        this(name, seed, Store.PEERS, Product.today(List.of()), extraArguments);
     }
 
     /**
      * Starts all instances.
      *
      * @param product the version that the instances run, unless they are later restarted with another one
-     * @param more additional arguments for all instances
+     * @param extraArguments additional arguments for all instances
      */
-    Cluster(String name, long seed, Store store, Product product, String... more) {
-        this(name, seed, store, product, NODES, more);
+    Cluster(String name, long seed, Store store, Product product, String... extraArguments) {
+        this(name, seed, store, product, NODES, extraArguments);
     }
 
     /** Starts instances without a member list, which discover each other through the store. */
-    static Cluster ofCopies(String name, int copies, Store store, Product product, String... more) {
+    static Cluster ofDiscovered(String name, int count, Store store, Product product, String... extraArguments) {
         return new Cluster(
                 name,
-                copies,
+                count,
                 store,
                 product,
-                IntStream.range(0, copies).mapToObj(number -> "copy-" + number).toList(),
-                more);
+                IntStream.range(0, count).mapToObj(number -> "copy-" + number).toList(),
+                extraArguments);
     }
 
-    private Cluster(String name, long seed, Store store, Product product, List<String> nodes, String[] more) {
+    private Cluster(String name, long seed, Store store, Product product, List<String> nodes, String[] extraArguments) {
         this.nodes = nodes;
         this.areListed = nodes.equals(NODES);
         this.seed = seed;
         this.product = product;
-        this.more = Stream.concat(store.arguments().stream(), Stream.of(more)).toList();
+        this.extraArguments = Stream.concat(store.arguments().stream(), Stream.of(extraArguments)).toList();
         this.directory = Path.of("target", "processes", name);
         try {
             Files.createDirectories(directory);
@@ -89,9 +89,9 @@ final class Cluster implements AutoCloseable {
         }
         this.journal = store.journal(directory.resolve("postgres.log"));
         product.createTables(journal.url());
-        Ports free = new Ports(ProcessHandle.current().pid());
-        NODES.forEach(node -> ports.put(node, free.next()));
-        this.wires = new Wires(ports, free);
+        Ports freePorts = new Ports(ProcessHandle.current().pid());
+        NODES.forEach(node -> ports.put(node, freePorts.next()));
+        this.wires = new Wires(ports, freePorts);
         nodes.forEach(this::start);
         nodes.forEach(this::awaitReady);
     }
@@ -120,48 +120,48 @@ final class Cluster implements AutoCloseable {
         start(node, product);
     }
 
-    void start(String node, Product with) {
+    void start(String node, Product release) {
         runs++;
         Run run = new Run(node, runs);
         List<String> arguments = arguments(run);
-        for (String argument : with.arguments()) {
+        for (String argument : release.arguments()) {
             // Spring would join the values of a repeated argument
             String name = argument.split("=", 2)[0] + "=";
-            arguments.removeIf(each -> each.startsWith(name));
+            arguments.removeIf(existing -> existing.startsWith(name));
             arguments.add(argument);
         }
-        children.put(node, new Child(run, with.classPath(), arguments, directory.resolve(node + ".log"), history));
+        children.put(node, new Child(run, release.classPath(), arguments, directory.resolve(node + ".log"), history));
     }
 
     /** Makes an instance hold one seat, and nothing else, until it receives another command. */
     private Line hold(String node) {
-        child(node).tell("hold " + SEAT);
-        return child(node).answer(Kind.GRANTED);
+        child(node).send("hold " + SEAT);
+        return child(node).awaitResponse(Kind.GRANTED);
     }
 
     /**
      * Pauses the leader while it holds a seat, and verifies that its late write is fenced off.
      *
-     * @param meanwhile called with the node id of the paused instance, after other instances have taken over its seat
+     * @param whilePaused called with the node id of the paused instance, after other instances have taken over its seat
      *     and the leadership
      */
-    void pauseLeaderPastItsLeases(Consumer<String> meanwhile) {
-        Hold leads = awaitLeader();
-        Child paused = child(leads.run.node);
-        Line held = hold(leads.run.node);
+    void pauseLeaderPastItsLeases(Consumer<String> whilePaused) {
+        Hold leadership = awaitLeader();
+        Child paused = child(leadership.run.node);
+        Line held = hold(leadership.run.node);
         paused.stop();
-        awaitSuccessors(leads, held);
-        meanwhile.accept(leads.run.node);
-        paused.goOn();
+        awaitSuccessors(leadership, held);
+        whilePaused.accept(leadership.run.node);
+        paused.resume();
 
-        paused.tell("write");
-        Line write = paused.answer(Kind.REJECTED);
+        paused.send("write");
+        Line write = paused.awaitResponse(Kind.REJECTED);
         assertThat(write.token()).isEqualTo(held.token());
         assertThat(write.isHeld()).isFalse();
         await("the loss of the lease is reported", () -> history.hold(SEAT, held.token()).isLost());
-        await("the paused instance learns that it is no longer the leader", leads::isLost);
-        paused.tell("release");
-        assertThat(paused.answer(Kind.RELEASED).isHeld()).isFalse();
+        await("the paused instance learns that it is no longer the leader", leadership::isLost);
+        paused.send("release");
+        assertThat(paused.awaitResponse(Kind.RELEASED).isHeld()).isFalse();
     }
 
     /**
@@ -169,18 +169,18 @@ final class Cluster implements AutoCloseable {
      * and restarts it.
      */
     void killLeaderAndRestartIt() {
-        Hold leads = awaitLeader();
-        Line held = hold(leads.run.node);
-        child(leads.run.node).kill();
-        awaitSuccessors(leads, held);
+        Hold leadership = awaitLeader();
+        Line held = hold(leadership.run.node);
+        child(leadership.run.node).kill();
+        awaitSuccessors(leadership, held);
         heal();
         awaitLinks();
         awaitProgress(nodes);
     }
 
-    private void awaitSuccessors(Hold leads, Line held) {
+    private void awaitSuccessors(Hold leadership, Line held) {
         await("another instance has written to the seat", () -> journal.lastToken(SEAT) > held.token());
-        await("another instance leads and has written", () -> journal.lastToken(Leading.GROUP) > leads.token);
+        await("another instance leads and has written", () -> journal.lastToken(LeaderWorkload.GROUP) > leadership.token);
     }
 
     /** Removes all faults, so that every instance is running and reachable. */
@@ -188,7 +188,7 @@ final class Cluster implements AutoCloseable {
         wires.heal();
         for (String node : nodes) {
             if (child(node).isAlive()) {
-                child(node).goOn();
+                child(node).resume();
             } else {
                 start(node);
             }
@@ -201,13 +201,13 @@ final class Cluster implements AutoCloseable {
     }
 
     /** Waits until the condition is true. */
-    void await(String what, Callable<Boolean> condition) {
+    void await(String description, Callable<Boolean> condition) {
         try {
-            Awaitility.await(what)
-                    .atMost(PATIENCE.multipliedBy(nodes.size() / NODES.size()))
+            Awaitility.await(description)
+                    .atMost(TIMEOUT.multipliedBy(nodes.size() / NODES.size()))
                     .until(condition);
-        } catch (ConditionTimeoutException late) {
-            throw new IllegalStateException("Timed out waiting until " + what, late);
+        } catch (ConditionTimeoutException timeout) {
+            throw new IllegalStateException("Timed out waiting until " + description, timeout);
         }
     }
 
@@ -215,8 +215,8 @@ final class Cluster implements AutoCloseable {
     void awaitProgress(List<String> nodes) {
         long now = System.nanoTime();
         for (String node : nodes) {
-            await(node + " makes progress", () -> history.progress().hasSaid(node, Kind.ACCEPTED, now));
-            await(node + " receives messages from other instances", () -> history.progress().hasSaid(node, Kind.HEARD, now));
+            await(node + " makes progress", () -> history.progress().hasReported(node, Kind.ACCEPTED, now));
+            await(node + " receives messages from other instances", () -> history.progress().hasReported(node, Kind.HEARD, now));
         }
     }
 
@@ -233,7 +233,7 @@ final class Cluster implements AutoCloseable {
     }
 
     /** Waits until both ends of each pair of instances report a link of the given type. */
-    void awaitLinks(Way way) {
+    void awaitLinks(LinkType way) {
         for (String node : nodes) {
             String expected = nodes.stream()
                     .filter(other -> !other.equals(node))
@@ -241,16 +241,16 @@ final class Cluster implements AutoCloseable {
                     .sorted()
                     .collect(Collectors.joining(" "));
             await(node + " has the links " + expected, () -> {
-                child(node).tell("ways");
-                return child(node).answer(Kind.LINKS).words().equals(expected);
+                child(node).send("ways");
+                return child(node).awaitResponse(Kind.LINKS).detail().equals(expected);
             });
         }
     }
 
     /** Returns an instance's view of the others, such as {@code box-b=UP box-c=GONE}. */
     String links(String node) {
-        child(node).tell("links");
-        return child(node).answer(Kind.LINKS).words();
+        child(node).send("links");
+        return child(node).awaitResponse(Kind.LINKS).detail();
     }
 
     /** Waits until there is a leader, and returns its lease. */
@@ -258,10 +258,10 @@ final class Cluster implements AutoCloseable {
         long now = System.nanoTime();
         await(
                 "an instance leads",
-                () -> history.newest(Leading.GROUP)
+                () -> history.newest(LeaderWorkload.GROUP)
                         .filter(hold -> hold.heldAfter(now))
                         .isPresent());
-        return history.newest(Leading.GROUP).orElseThrow();
+        return history.newest(LeaderWorkload.GROUP).orElseThrow();
     }
 
     void check() {
@@ -279,7 +279,7 @@ final class Cluster implements AutoCloseable {
         List<String> arguments = new ArrayList<>(List.of(
                 "--coordination.node-id=" + run.node,
                 "--coordination.locks.wait-at-most=2s",
-                "--coordination.election.groups." + Leading.GROUP + ".lease=" + LEASE,
+                "--coordination.election.groups." + LeaderWorkload.GROUP + ".lease=" + LEASE,
                 "--coordination.locks.lease=" + LEASE,
                 "--logging.level.io.coordination.lock=error",
                 "--spring.datasource.url=" + journal.url(),
@@ -291,7 +291,7 @@ final class Cluster implements AutoCloseable {
         if (areListed) {
             addMembers(run, arguments);
         }
-        arguments.addAll(more);
+        arguments.addAll(extraArguments);
         return arguments;
     }
 

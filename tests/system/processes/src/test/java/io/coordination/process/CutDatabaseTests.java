@@ -37,11 +37,11 @@ class CutDatabaseTests {
 
     private static final LockOptions OPTIONS =
             LockOptions.defaults().withLease(Duration.ofSeconds(2)).withWaitAtMost(Duration.ofSeconds(1));
-    private static final Duration PATIENCE = Duration.ofSeconds(1);
+    private static final Duration TIMEOUT = Duration.ofSeconds(1);
     private static final Resource SEAT = Resource.named("seat");
 
     @TempDir
-    private Path data;
+    private Path dataDirectory;
 
     private EmbeddedPostgres postgres;
     private Wire wire;
@@ -56,12 +56,12 @@ class CutDatabaseTests {
         wire = new Wire(0, postgres.getPort());
         pool = new HikariDataSource();
         pool.setJdbcUrl("jdbc:postgresql://localhost:" + wire.port() + "/postgres?user=postgres");
-        pool.setConnectionTimeout(PATIENCE.toMillis());
+        pool.setConnectionTimeout(TIMEOUT.toMillis());
         SystemTimeSource time = new SystemTimeSource();
         store = new ThreadedLeaseStore(
-                new JdbcLeaseStore(pool, new LockTable(LockTable.DEFAULT_NAME), PATIENCE, null),
+                new JdbcLeaseStore(pool, new LockTable(LockTable.DEFAULT_NAME), TIMEOUT, null),
                 "test",
-                PATIENCE,
+                TIMEOUT,
                 time,
                 new SystemScheduler(time));
         locks = new LockManagerBuilder().store(store).timeSource(time).build();
@@ -69,7 +69,7 @@ class CutDatabaseTests {
 
     private EmbeddedPostgres.Builder postgres() {
         return EmbeddedPostgres.builder()
-                .setDataDirectory(data.resolve("postgres"))
+                .setDataDirectory(dataDirectory.resolve("postgres"))
                 .setCleanDataDirectory(false);
     }
 
@@ -83,7 +83,7 @@ class CutDatabaseTests {
     }
 
     @Test
-    void aHeldLeaseIsAtRiskThenLostNobodyWaitsForLongerThanAskedAndAllIsWellAfterwards() throws Exception {
+    void leaseIsLostDuringAnOutageAndLocksRecoverAfterIt() throws Exception {
         Lease lease = locks.acquire(SEAT, OPTIONS);
         List<LeaseLoss> losses = new CopyOnWriteArrayList<>();
         lease.onLost(losses::add);
@@ -110,7 +110,7 @@ class CutDatabaseTests {
     }
 
     @Test
-    void whatIsHeldIsHeldStillAfterTheServerHasRestarted() throws Exception {
+    void heldLeaseSurvivesADatabaseRestart() throws Exception {
         LockOptions longer = OPTIONS.withLease(Duration.ofMinutes(1));
         Lease lease = locks.acquire(SEAT, longer);
         int port = postgres.getPort();
@@ -118,17 +118,17 @@ class CutDatabaseTests {
         postgres.close();
         postgres = postgres().setPort(port).start();
 
-        try (DistributedLockManager elsewhere =
+        try (DistributedLockManager otherManager =
                 new LockManagerBuilder().nodeId("elsewhere").store(store).build()) {
             // Connections from before the restart fail first
             Awaitility.await()
                     .ignoreExceptionsInstanceOf(LockNotAcquiredException.class)
-                    .until(() -> elsewhere
+                    .until(() -> otherManager
                             .tryAcquire(SEAT, longer.withWaitAtMost(Duration.ZERO))
                             .isEmpty());
             assertThat(lease.state()).isEqualTo(LeaseState.HELD);
             lease.close();
-            try (Lease next = elsewhere.acquire(SEAT, longer.withWaitAtMost(Duration.ofSeconds(60)))) {
+            try (Lease next = otherManager.acquire(SEAT, longer.withWaitAtMost(Duration.ofSeconds(60)))) {
                 assertThat(next.token()).isGreaterThan(lease.token());
             }
         }

@@ -37,14 +37,14 @@ import org.springframework.transaction.support.TransactionTemplate;
 /** Tests a database connection that breaks while durable messages are published, possibly in the middle of a commit. */
 class CutOutboxTests {
 
-    private static final int ENOUGH = 200;
+    private static final int SALES_PER_PHASE = 200;
 
     private final List<Integer> handled = new CopyOnWriteArrayList<>();
     private int number;
 
     @Test
     @Timeout(300)
-    void everyMessageThatWasCommittedIsHandledOnce() throws Exception {
+    void everyCommittedMessageIsHandledOnce() throws Exception {
         try (EmbeddedPostgres postgres = EmbeddedPostgres.start();
                 Wire wire = new Wire(0, postgres.getPort());
                 HikariDataSource pool = new HikariDataSource();
@@ -60,15 +60,15 @@ class CutOutboxTests {
             pool.setConnectionTimeout(500);
 
             try (CrossInstanceSynchronizer messages = instance(1, pool, direct, locks)) {
-                sell(messages, pool, ENOUGH, 0);
+                sell(messages, pool, SALES_PER_PHASE, 0);
                 wire.cut();
                 sell(messages, pool, 0, 3);
                 wire.heal();
-                sell(messages, pool, ENOUGH, 0);
+                sell(messages, pool, SALES_PER_PHASE, 0);
             }
             try (CrossInstanceSynchronizer next = instance(2, pool, direct, locks)) {
                 List<Integer> sold = jdbc.queryForList("select number from sold order by number", Integer.class);
-                assertThat(sold).hasSizeGreaterThanOrEqualTo(2 * ENOUGH);
+                assertThat(sold).hasSizeGreaterThanOrEqualTo(2 * SALES_PER_PHASE);
                 Awaitility.await(next + " sends the remaining messages")
                         .atMost(Duration.ofSeconds(60))
                         .until(() -> jdbc.queryForList("select id from coordination_outbox")
@@ -82,18 +82,18 @@ class CutOutboxTests {
     private void sell(CrossInstanceSynchronizer messages, DataSource pool, int committed, int failed) {
         TransactionTemplate transaction = new TransactionTemplate(new JdbcTransactionManager(pool));
         JdbcTemplate jdbc = new JdbcTemplate(pool);
-        int good = 0;
-        int bad = 0;
-        while (good < committed || bad < failed) {
+        int commits = 0;
+        int failures = 0;
+        while (commits < committed || failures < failed) {
             int sale = ++number;
             try {
                 transaction.executeWithoutResult(status -> {
                     jdbc.update("insert into sold (number) values (?)", sale);
                     messages.publish("sales", String.valueOf(sale));
                 });
-                good++;
-            } catch (DataAccessException | TransactionException cut) {
-                bad++;
+                commits++;
+            } catch (DataAccessException | TransactionException failure) {
+                failures++;
             }
         }
     }

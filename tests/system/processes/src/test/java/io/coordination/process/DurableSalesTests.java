@@ -48,7 +48,7 @@ class DurableSalesTests {
 
     /** One fault is enough, because the first fault is a kill. */
     @Test
-    void withoutDurableSomeChargesHaveNeitherTicketNorRefund() throws Exception {
+    void nonDurableSalesLeaveUnsettledCharges() throws Exception {
         try (TicketShop shop = new TicketShop("sales-in-memory", TicketSales.class, data)) {
             shop.open(SEED);
 
@@ -60,7 +60,7 @@ class DurableSalesTests {
     }
 
     @Test
-    void afterAllInstancesAreKilledTheNextOneUndoesTheirSales() throws Exception {
+    void nextInstanceUndoesSalesAfterAllWereKilled() throws Exception {
         try (TicketShop shop = new TicketShop("all-killed", TicketSales.Durable.class, data)) {
             shop.open(SEED);
             for (TicketServer server : shop.servers) {

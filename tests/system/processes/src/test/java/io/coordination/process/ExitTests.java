@@ -52,7 +52,7 @@ class ExitTests {
     private static final int STATUS = 3;
     private static final Resource EXPORT = Resource.named("export");
 
-    enum Place {
+    enum ExitPoint {
         LOCKED_METHOD(true),
         OPERATION(true),
         LEADER_METHOD(true),
@@ -63,20 +63,20 @@ class ExitTests {
 
         final boolean freesTheLock;
 
-        Place(boolean freesTheLock) {
+        ExitPoint(boolean freesTheLock) {
             this.freesTheLock = freesTheLock;
         }
     }
 
     @ParameterizedTest
     @EnumSource
-    void theProcessEndsAndFreesItsLockIfThatIsSafe(Place place, @TempDir Path folder) throws Exception {
+    void processExitsAndReleasesItsLockIfSafe(ExitPoint exitPoint, @TempDir Path folder) throws Exception {
         String prefix = "exit-" + UUID.randomUUID();
         Path log = folder.resolve("log");
         Process process = Jvm.start(
                 Batch.class,
                 List.of(
-                        "--place=" + place,
+                        "--place=" + exitPoint,
                         "--port=" + RealRedis.connections().getPort(),
                         "--coordination.store=redis",
                         "--coordination.redis.prefix=" + prefix,
@@ -98,7 +98,7 @@ class ExitTests {
 
         assertThat(process.exitValue()).as(Files.readString(log)).isEqualTo(STATUS);
         try (RedisLeaseStore store = new RedisLeaseStore(RealRedis.connections(), prefix, 0)) {
-            assertThat(store.free(List.of(EXPORT))).hasSize(place.freesTheLock ? 1 : 0);
+            assertThat(store.free(List.of(EXPORT))).hasSize(exitPoint.freesTheLock ? 1 : 0);
         }
     }
 
@@ -128,7 +128,7 @@ class ExitTests {
             DistributedLockManager locks = app.getBean(DistributedLockManager.class);
             InstanceCoordinator coordinator = app.getBean(InstanceCoordinator.class);
             Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> coordinator.isLeader("jobs"));
-            switch (app.getEnvironment().getRequiredProperty("place", Place.class)) {
+            switch (app.getEnvironment().getRequiredProperty("place", ExitPoint.class)) {
                 case LOCKED_METHOD -> export.run();
                 case OPERATION -> export.runAsOperation();
                 case LEADER_METHOD -> export.runAsLeader();

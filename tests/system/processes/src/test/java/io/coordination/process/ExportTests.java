@@ -13,7 +13,7 @@ import org.junit.jupiter.api.condition.OS;
 @EnabledOnOs(OS.LINUX)
 class ExportTests {
 
-    private static final int EXPORTS_AS_PROGRESS = 30;
+    private static final int EXPORTS_PER_PHASE = 30;
 
     /**
      * Queries the maximum number of transactions that had passed the guard and were still open when a committed
@@ -24,27 +24,27 @@ class ExportTests {
 
     @Test
     @Timeout(300)
-    void asManyTransactionsOverlapAsThereArePermits() throws Exception {
+    void overlappingTransactionsMatchThePermitCount() throws Exception {
         try (Applications shop = new Applications("exports")) {
             shop.jdbc.execute(
                     "create table export (id bigint generated always as identity, permit text, token bigint, node text,"
                             + " began timestamptz, ended timestamptz)");
             shop.jdbc.execute("create table paused (permit text, token bigint)");
             shop.start(ExportingInstance.class, "a", "b", "c");
-            shop.awaitRows("export", EXPORTS_AS_PROGRESS, "a", "b", "c");
+            shop.awaitRows("export", EXPORTS_PER_PHASE, "a", "b", "c");
             shop.assertReplacedHolderIsRefused(
                     "a", "select count(*) from export join paused using (permit) where export.token > paused.token");
             shop.kill("b");
             shop.signal("c", "STOP");
-            shop.awaitRows("export", EXPORTS_AS_PROGRESS, "a");
+            shop.awaitRows("export", EXPORTS_PER_PHASE, "a");
             shop.signal("c", "CONT");
-            long afterFaults = shop.number("select max(id) from export");
+            long afterFaults = shop.queryLong("select max(id) from export");
             Awaitility.await("all permits are in use again")
                     .atMost(Duration.ofSeconds(90))
-                    .until(() -> shop.number(OVERLAPS + " where one.id > ?", afterFaults) >= ExportingInstance.PERMITS);
+                    .until(() -> shop.queryLong(OVERLAPS + " where one.id > ?", afterFaults) >= ExportingInstance.PERMITS);
             shop.killAll();
 
-            assertThat(shop.number(OVERLAPS)).isEqualTo(ExportingInstance.PERMITS);
+            assertThat(shop.queryLong(OVERLAPS)).isEqualTo(ExportingInstance.PERMITS);
             assertThat(
                             shop.jdbc.queryForList(
                                     "select * from (select *, lag(token) over (partition by permit order by id) as earlier from export) e where token < earlier"))

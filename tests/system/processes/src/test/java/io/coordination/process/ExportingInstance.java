@@ -71,8 +71,8 @@ class ExportingInstance {
         while (true) {
             try {
                 exports.export();
-            } catch (RuntimeException failed) {
-                log.info("An export failed: {}", failed.toString());
+            } catch (RuntimeException failure) {
+                log.info("An export failed: {}", failure.toString());
             }
         }
     }

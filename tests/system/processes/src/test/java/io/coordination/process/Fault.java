@@ -35,7 +35,7 @@ enum Fault {
 
         @Override
         void end(Cluster cluster, String node) {
-            cluster.child(node).goOn();
+            cluster.child(node).resume();
         }
     },
     /** Leases that the process lost while it was paused are never reported, because it is killed before it resumes. */
@@ -54,7 +54,7 @@ enum Fault {
     CUT {
         @Override
         void begin(Cluster cluster, String node, Random random) {
-            cluster.wires().cut(node, another(node, random));
+            cluster.wires().cut(node, randomOtherNode(node, random));
         }
 
         @Override
@@ -66,7 +66,7 @@ enum Fault {
     DEAF {
         @Override
         void begin(Cluster cluster, String node, Random random) {
-            cluster.wires().silence(another(node, random), node);
+            cluster.wires().silence(randomOtherNode(node, random), node);
         }
 
         @Override
@@ -91,7 +91,7 @@ enum Fault {
     /** Ends the fault. Afterwards the instance is running and reachable, or soon will be. */
     abstract void end(Cluster cluster, String node);
 
-    private static String another(String node, Random random) {
+    private static String randomOtherNode(String node, Random random) {
         List<String> others =
                 Cluster.NODES.stream().filter(other -> !other.equals(node)).toList();
         return others.get(random.nextInt(others.size()));

@@ -42,13 +42,13 @@ final class HandledMessages {
                     missing.removeAll(new HashSet<>(cluster.journal().handled(node)));
                     return missing.isEmpty();
                 });
-            } catch (IllegalStateException late) {
-                history.violated(node + " did not receive " + missing.size() + " messages: " + missing);
+            } catch (IllegalStateException timeout) {
+                history.addViolation(node + " did not receive " + missing.size() + " messages: " + missing);
             }
-            Set<String> once = new HashSet<>();
+            Set<String> seen = new HashSet<>();
             cluster.journal().handled(node).stream()
-                    .filter(word -> !once.add(word))
-                    .forEach(word -> history.violated(node + " has handled the message " + word + " twice."));
+                    .filter(word -> !seen.add(word))
+                    .forEach(word -> history.addViolation(node + " has handled the message " + word + " twice."));
         }
         settled = published;
     }

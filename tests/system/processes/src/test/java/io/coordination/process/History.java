@@ -30,18 +30,18 @@ final class History {
     private final Map<String, Line> refusals = new HashMap<>();
     private final Map<String, Run> lastHolders = new HashMap<>();
     private final Set<String> violations = new LinkedHashSet<>();
-    private final TalkHistory talk = new TalkHistory();
+    private final MessageHistory talk = new MessageHistory();
     private final Progress progress = new Progress();
     private final Set<String> stateVersions = new HashSet<>();
-    private long handOvers;
+    private long handovers;
     private long leaders;
-    private long longestWithoutLeader;
+    private long maxTimeWithoutLeader;
 
-    synchronized void heard(Run run, Line line) {
+    synchronized void record(Run run, Line line) {
         counts.merge(line.kind(), 1L, Long::sum);
         progress.add(run, line);
-        boolean ofLease = line.token() != 0;
-        if (ofLease && line.isHeld() && line.kind() != Kind.RELEASED) {
+        boolean concernsLease = line.token() != 0;
+        if (concernsLease && line.isHeld() && line.kind() != Kind.RELEASED) {
             latestHeld.merge(run.node, line.at(), Math::max);
         }
         if (line.kind() == Kind.REFUSED) {
@@ -49,36 +49,36 @@ final class History {
         }
         if (line.kind() == Kind.SAID || line.kind() == Kind.UNSAID || line.kind() == Kind.HEARD) {
             talk.add(run, line);
-        } else if (line.kind() == Kind.CHANGED && !stateVersions.add(line.words())) {
-            violations.add("Shared state: " + run + " wrote version " + line.words() + ", which already existed.");
+        } else if (line.kind() == Kind.CHANGED && !stateVersions.add(line.detail())) {
+            violations.add("Shared state: " + run + " wrote version " + line.detail() + ", which already existed.");
         } else if (line.kind() == Kind.BROKEN) {
-            violations.add(run + " is broken: " + line.words());
+            violations.add(run + " is broken: " + line.detail());
         } else if (line.kind() == Kind.GRANTED) {
             granted(run, line);
-        } else if (ofLease) {
-            heardOfLease(run, line);
+        } else if (concernsLease) {
+            recordLeaseEvent(run, line);
         }
     }
 
     private void granted(Run run, Line line) {
-        if (line.seat().equals(Leading.GROUP)) {
+        if (line.seat().equals(LeaderWorkload.GROUP)) {
             leaders++;
             newest(line.seat())
-                    .ifPresent(before ->
-                            longestWithoutLeader = Math.max(longestWithoutLeader, line.at() - before.lastHeld()));
+                    .ifPresent(previous ->
+                            maxTimeWithoutLeader = Math.max(maxTimeWithoutLeader, line.at() - previous.lastHeld()));
         }
         Hold hold = new Hold(run, line);
-        Hold twin = seats.computeIfAbsent(line.seat(), seat -> new TreeMap<>()).putIfAbsent(line.token(), hold);
-        if (twin != null) {
-            violations.add("Seat " + line.seat() + ": duplicate token: " + twin + "; and " + hold);
+        Hold duplicate = seats.computeIfAbsent(line.seat(), seat -> new TreeMap<>()).putIfAbsent(line.token(), hold);
+        if (duplicate != null) {
+            violations.add("Seat " + line.seat() + ": duplicate token: " + duplicate + "; and " + hold);
         }
-        Run before = lastHolders.put(line.seat(), run);
-        if (before != null && before != run) {
-            handOvers++;
+        Run previous = lastHolders.put(line.seat(), run);
+        if (previous != null && previous != run) {
+            handovers++;
         }
     }
 
-    private void heardOfLease(Run run, Line line) {
+    private void recordLeaseEvent(Run run, Line line) {
         if (line.kind() == Kind.ACCEPTED) {
             accepted.merge(run.toString(), 1L, Long::sum);
         }
@@ -88,7 +88,7 @@ final class History {
             if (line.kind() != Kind.LOST) {
                 violations.add(run + " reported a lease that it was not granted: " + line);
             }
-        } else if (hold.heard(line)) {
+        } else if (hold.record(line)) {
             violations.add("Seat " + line.seat() + ": refused by the guard while still held: " + hold);
         }
     }
@@ -102,7 +102,7 @@ final class History {
     }
 
     private synchronized void checkTalk() {
-        violations.addAll(talk.objections());
+        violations.addAll(talk.violations());
     }
 
     private synchronized Map<String, Long> accepted() {
@@ -113,7 +113,7 @@ final class History {
         seats.forEach((seat, holds) -> {
             checkTokens(seat, holds);
             checkHolders(seat, holds);
-            forget(holds, journalChecked);
+            prune(holds, journalChecked);
         });
     }
 
@@ -121,30 +121,30 @@ final class History {
         FencedMutexHistory mutex = new FencedMutexHistory();
         for (Hold hold : holds.values()) {
             FencingToken token = new FencingToken(hold.token);
-            mutex.granted(token, hold.asked, hold.granted);
+            mutex.granted(token, hold.requestedAt, hold.granted);
             Line released = hold.released();
             if (released != null) {
                 mutex.released(token, released.began(), released.at());
             }
         }
-        String objection = mutex.objection();
-        if (objection != null) {
-            violations.add("Seat " + seat + ": not valid for a mutex with increasing tokens: " + objection);
+        String problem = mutex.objection();
+        if (problem != null) {
+            violations.add("Seat " + seat + ": not valid for a mutex with increasing tokens: " + problem);
         }
     }
 
     private void checkHolders(String seat, TreeMap<Long, Hold> holds) {
-        List<Hold> inTime = new ArrayList<>(holds.values());
-        inTime.removeIf(hold -> !hold.wasEverHeld());
-        inTime.sort(Comparator.comparingLong(hold -> hold.granted));
-        Hold longest = null;
-        for (Hold hold : inTime) {
-            if (longest != null && longest.end() > hold.granted) {
+        List<Hold> byGrantTime = new ArrayList<>(holds.values());
+        byGrantTime.removeIf(hold -> !hold.wasEverHeld());
+        byGrantTime.sort(Comparator.comparingLong(hold -> hold.granted));
+        Hold latestEnding = null;
+        for (Hold hold : byGrantTime) {
+            if (latestEnding != null && latestEnding.end() > hold.granted) {
                 violations.add(
-                        "Seat " + seat + ": two holders with overlapping leases: " + longest + "; and " + hold);
+                        "Seat " + seat + ": two holders with overlapping leases: " + latestEnding + "; and " + hold);
             }
-            if (longest == null || hold.end() > longest.end()) {
-                longest = hold;
+            if (latestEnding == null || hold.end() > latestEnding.end()) {
+                latestEnding = hold;
             }
         }
     }
@@ -152,18 +152,18 @@ final class History {
     /**
      * Discards all leases except the latest and those that may overlap with a lease whose events are still incomplete.
      */
-    private static void forget(TreeMap<Long, Hold> holds, long journalChecked) {
+    private static void prune(TreeMap<Long, Hold> holds, long journalChecked) {
         long oldestOpen = Long.MAX_VALUE;
         for (Hold hold : holds.values()) {
-            if (!hold.wasOver(journalChecked)) {
-                oldestOpen = Math.min(oldestOpen, hold.asked);
+            if (!hold.wasFinished(journalChecked)) {
+                oldestOpen = Math.min(oldestOpen, hold.requestedAt);
             }
         }
         long from = oldestOpen;
         long last = holds.isEmpty() ? 0 : holds.lastKey();
         holds.values()
                 .removeIf(hold ->
-                        hold.token != last && hold.wasOver(journalChecked) && hold.granted < from && hold.end() < from);
+                        hold.token != last && hold.wasFinished(journalChecked) && hold.granted < from && hold.end() < from);
     }
 
     // ---- queries
@@ -188,12 +188,12 @@ final class History {
         return talk.published();
     }
 
-    /** See {@link TalkHistory#published(long, long)}. */
+    /** See {@link MessageHistory#published(long, long)}. */
     synchronized Set<String> published(long from, long until) {
         return talk.published(from, until);
     }
 
-    /** See {@link TalkHistory#missed}. */
+    /** See {@link MessageHistory#missed}. */
     synchronized Set<String> missed(Run run, long from, long until) {
         return talk.missed(run, from, until);
     }
@@ -217,8 +217,8 @@ final class History {
         return counts.getOrDefault(kind, 0L);
     }
 
-    synchronized void violated(String what) {
-        violations.add(what);
+    synchronized void addViolation(String violation) {
+        violations.add(violation);
     }
 
     synchronized List<String> violations() {
@@ -226,6 +226,6 @@ final class History {
     }
 
     synchronized String summary() {
-        return count(Kind.GRANTED) + " grants, " + handOvers + " of them to a different process; " + count(Kind.ACCEPTED) + " writes accepted, " + count(Kind.REJECTED) + " rejected, " + count(Kind.FAILED) + " failed; " + leaders + " leaders, at most " + TimeUnit.NANOSECONDS.toMillis(longestWithoutLeader) + " ms apart; " + count(Kind.LOST) + " leases lost, " + count(Kind.REFUSED) + " acquisitions refused; " + count(Kind.SAID) + " messages, " + count(Kind.HEARD) + " deliveries";
+        return count(Kind.GRANTED) + " grants, " + handovers + " of them to a different process; " + count(Kind.ACCEPTED) + " writes accepted, " + count(Kind.REJECTED) + " rejected, " + count(Kind.FAILED) + " failed; " + leaders + " leaders, at most " + TimeUnit.NANOSECONDS.toMillis(maxTimeWithoutLeader) + " ms apart; " + count(Kind.LOST) + " leases lost, " + count(Kind.REFUSED) + " acquisitions refused; " + count(Kind.SAID) + " messages, " + count(Kind.HEARD) + " deliveries";
     }
 }

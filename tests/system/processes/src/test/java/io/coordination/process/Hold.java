@@ -11,24 +11,24 @@ import org.jspecify.annotations.Nullable;
 final class Hold {
 
     /** The writes of a killed process may still commit shortly after the kill. */
-    private static final long SETTLED = Duration.ofSeconds(2).toNanos();
+    private static final long SETTLE_TIME = Duration.ofSeconds(2).toNanos();
 
     final Run run;
     final long token;
-    final long asked;
+    final long requestedAt;
     final long granted;
 
     private final boolean heldAtGrant;
     private long lastHeld;
     private long deadline;
-    private boolean letGo;
+    private boolean releasedWhileHeld;
     private @Nullable Line released;
     private @Nullable String lost;
 
     Hold(Run run, Line granted) {
         this.run = run;
         this.token = granted.token();
-        this.asked = granted.began();
+        this.requestedAt = granted.began();
         this.granted = granted.at();
         this.heldAtGrant = granted.isHeld();
         this.lastHeld = granted.at();
@@ -39,15 +39,15 @@ final class Hold {
      * Records an event of this lease. Returns whether the guard rejected a write although the lease was held before and
      * after it.
      */
-    boolean heard(Line line) {
+    boolean record(Line line) {
         if (line.isHeld() && line.kind() != Line.Kind.RELEASED) {
             lastHeld = Math.max(lastHeld, line.at());
             deadline = Math.max(deadline, line.until());
         }
         switch (line.kind()) {
-            case RELEASING -> letGo = line.isHeld();
+            case RELEASING -> releasedWhileHeld = line.isHeld();
             case RELEASED -> released = line;
-            case LOST -> lost = line.words();
+            case LOST -> lost = line.detail();
             default -> {}
         }
         return line.kind() == Line.Kind.REJECTED && line.isHeld();
@@ -72,10 +72,10 @@ final class Hold {
     }
 
     /** Whether no work was done under the lease after the given time, and no more events will be reported for it. */
-    boolean wasOver(long time) {
+    boolean wasFinished(long time) {
         Long ended = run.endedAt();
         if (ended != null) {
-            return time - ended > SETTLED;
+            return time - ended > SETTLE_TIME;
         }
         return released != null && released.at() < time && (released.isHeld() || lost != null);
     }
@@ -83,7 +83,7 @@ final class Hold {
     /** Returns the last time at which the holder certainly owned the lease, according to the events so far. */
     long end() {
         Long killed = run.endedAt();
-        if (letGo) {
+        if (releasedWhileHeld) {
             return lastHeld;
         }
         if (LeaseLoss.Reason.EXPIRED.name().equals(lost)) {
@@ -102,6 +102,6 @@ final class Hold {
 
     @Override
     public String toString() {
-        return "token " + token + " of " + run + ", requested " + asked + ", granted " + granted + ", last held " + lastHeld + ", deadline " + deadline + (lost == null ? "" : ", lost " + lost) + (released == null ? "" : ", released " + released.began());
+        return "token " + token + " of " + run + ", requested " + requestedAt + ", granted " + granted + ", last held " + lastHeld + ", deadline " + deadline + (lost == null ? "" : ", lost " + lost) + (released == null ? "" : ", released " + released.began());
     }
 }

@@ -26,7 +26,7 @@ final class Http {
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     interface Handler {
-        String answer(List<String> words) throws InterruptedException;
+        String respond(List<String> words) throws InterruptedException;
     }
 
     private Http() {}
@@ -35,7 +35,7 @@ final class Http {
         System.setProperty("sun.net.httpserver.nodelay", "true");
         HttpServer server = HttpServer.create(new InetSocketAddress(HOST, port), THREADS);
         server.setExecutor(Executors.newFixedThreadPool(THREADS));
-        server.createContext("/", exchange -> answer(exchange, handler));
+        server.createContext("/", exchange -> respond(exchange, handler));
         server.start();
     }
 
@@ -60,11 +60,11 @@ final class Http {
         }
     }
 
-    private static void answer(HttpExchange exchange, Handler handler) throws IOException {
+    private static void respond(HttpExchange exchange, Handler handler) throws IOException {
         try (exchange) {
             String request = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
             try {
-                send(exchange, OK, handler.answer(request.lines().toList()));
+                send(exchange, OK, handler.respond(request.lines().toList()));
             } catch (RuntimeException | InterruptedException e) {
                 send(exchange, FAILED, e.toString());
             }

@@ -4,7 +4,7 @@ import io.coordination.annotation.CausalListener;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** Records the messages that {@link Talk} publishes, exactly once per instance, even across restarts. */
+/** Records the messages that {@link MessageLoad} publishes, exactly once per instance, even across restarts. */
 class InboxListener {
 
     private final JdbcTemplate jdbc;

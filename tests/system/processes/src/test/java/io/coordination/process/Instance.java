@@ -23,19 +23,19 @@ import org.springframework.jdbc.core.JdbcTemplate;
 class Instance {
 
     public static void main(String[] arguments) throws IOException {
-        Voice voice = new Voice(System.out);
+        Reporter voice = new Reporter(System.out);
         // Log output must not be interleaved with the events reported on standard output
         System.setOut(System.err);
         SpringApplication application = new SpringApplication(Instance.class);
         application.setWebApplicationType(WebApplicationType.NONE);
         application.addInitializers(context -> context.getBeanFactory().registerSingleton("voice", voice));
         ConfigurableApplicationContext context = application.run(arguments);
-        new Orders(
+        new CommandHandler(
                         context.getBean(DistributedLockManager.class),
                         context.getBean(Channel.class),
                         context.getBean(Ledger.class),
                         voice)
-                .obey(System.in);
+                .readCommands(System.in);
         Runtime.getRuntime().halt(1);
     }
 
@@ -58,7 +58,7 @@ class Instance {
             DistributedLockManager locks,
             BoxOffice boxOffice,
             Ledger ledger,
-            Voice voice,
+            Reporter voice,
             @Value("${process.seed}") long seed) {
         return new Load(locks, boxOffice, ledger, voice, seed);
     }
@@ -70,17 +70,17 @@ class Instance {
     }
 
     @Bean
-    Leading leading(InstanceCoordinator coordinator, Ledger ledger, Voice voice) {
-        return new Leading(coordinator, ledger, voice);
+    LeaderWorkload leading(InstanceCoordinator coordinator, Ledger ledger, Reporter voice) {
+        return new LeaderWorkload(coordinator, ledger, voice);
     }
 
     @Bean
-    Talk talk(
+    MessageLoad talk(
             CrossInstanceSynchronizer messages,
-            Voice voice,
+            Reporter voice,
             @Value("${process.writer}") String writer,
             @Value("${process.seed}") long seed,
-            @Value("${process.talk-pause:200}") int longestPauseMillis) {
-        return new Talk(messages, voice, writer, seed, longestPauseMillis);
+            @Value("${process.talk-pause:200}") int maxPauseMillis) {
+        return new MessageLoad(messages, voice, writer, seed, maxPauseMillis);
     }
 }

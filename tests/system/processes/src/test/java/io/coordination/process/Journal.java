@@ -58,38 +58,38 @@ final class Journal implements AutoCloseable {
      * @param accepted the number of commits that were confirmed to each process
      */
     void check(History history, Map<String, Long> accepted) {
-        List<String> seats = new ArrayList<>(List.of(Leading.GROUP));
+        List<String> seats = new ArrayList<>(List.of(LeaderWorkload.GROUP));
         for (int number = 0; number < Load.SEATS; number++) {
             seats.add(String.valueOf(number));
         }
         for (String seat : seats) {
-            Entry before = last.getOrDefault(seat, new Entry(0, 0, "nobody"));
+            Entry previous = last.getOrDefault(seat, new Entry(0, 0, "nobody"));
             List<Entry> entries = jdbc.query(
                     "select id, token, writer from entry where seat = ? and id > ? order by id",
                     (row, i) -> new Entry(row.getLong(1), row.getLong(2), row.getString(3)),
                     seat,
-                    before.id());
+                    previous.id());
             for (Entry entry : entries) {
-                if (entry.token() < before.token()) {
-                    history.violated("Seat " + seat + ": accepted out of token order: " + entry + " after " + before);
+                if (entry.token() < previous.token()) {
+                    history.addViolation("Seat " + seat + ": accepted out of token order: " + entry + " after " + previous);
                 }
                 Hold hold = awaitHold(history, seat, entry.token());
                 if (hold == null || !hold.run.toString().equals(entry.writer())) {
-                    history.violated("Seat " + seat + ": " + entry + " was written with a token that belongs to " + hold);
+                    history.addViolation("Seat " + seat + ": " + entry + " was written with a token that belongs to " + hold);
                     return;
                 }
-                before = entry;
+                previous = entry;
             }
-            last.put(seat, before);
+            last.put(seat, previous);
         }
-        Map<String, Long> found = new HashMap<>();
+        Map<String, Long> stored = new HashMap<>();
         jdbc.query("select writer, count(*) from entry group by writer", row -> {
-            found.put(row.getString(1), row.getLong(2));
+            stored.put(row.getString(1), row.getLong(2));
         });
         accepted.forEach((writer, count) -> {
-            if (found.getOrDefault(writer, 0L) < count) {
-                history.violated(
-                        writer + " had " + count + " commits confirmed, but the database contains " + found.get(writer) + ".");
+            if (stored.getOrDefault(writer, 0L) < count) {
+                history.addViolation(
+                        writer + " had " + count + " commits confirmed, but the database contains " + stored.get(writer) + ".");
             }
         });
     }
@@ -101,7 +101,7 @@ final class Journal implements AutoCloseable {
                     .pollDelay(Duration.ZERO)
                     .atMost(Duration.ofSeconds(10))
                     .until(() -> history.hold(seat, token) != null);
-        } catch (ConditionTimeoutException neverSaid) {
+        } catch (ConditionTimeoutException notReported) {
             return null;
         }
         return history.hold(seat, token);

@@ -44,7 +44,7 @@ class KilledJobTests {
     @ParameterizedTest
     @EnumSource(names = {"POSTGRESQL", "REDIS"})
     @Timeout(300)
-    void aKilledRunIsLostByDefaultAndRepeatedOnceOnRequest(Store store) throws Exception {
+    void killedRunIsLostByDefaultOrRetriedOnceIfEnabled(Store store) throws Exception {
         try (Applications cluster =
                 new Applications("killed-job-" + store.name().toLowerCase(Locale.ROOT))) {
             cluster.jdbc.execute(TABLES);
@@ -54,7 +54,7 @@ class KilledJobTests {
             Attempt lost = hold(cluster, PLAIN);
             Attempt killed = hold(cluster, RELIABLE);
             start(cluster, store, "b", "c");
-            await("three processes are running", () -> cluster.number("select count(*) from event") == 3);
+            await("three processes are running", () -> cluster.queryLong("select count(*) from event") == 3);
 
             cluster.kill("a");
             start(cluster, store, "d");
@@ -80,7 +80,7 @@ class KilledJobTests {
     private static void start(Applications cluster, Store store, String... nodes) throws IOException {
         Map<String, Object> properties = new HashMap<>(Map.of(
                 "spring.datasource.url",
-                cluster.distantUrl(),
+                cluster.delayedUrl(),
                 "spring.task.scheduling.pool.size",
                 2,
                 "coordination.jdbc.initialize-schema",
@@ -100,14 +100,14 @@ class KilledJobTests {
         for (String job : List.of(PLAIN, RELIABLE)) {
             await(
                     job + " has run " + ticks + " times",
-                    () -> cluster.number("select count(*) from done where job = ? and tick > ?", job, now) >= ticks);
+                    () -> cluster.queryLong("select count(*) from done where job = ? and tick > ?", job, now) >= ticks);
         }
     }
 
     /** Makes the next run of the job wait before its commit, and returns that run. */
     private static Attempt hold(Applications cluster, String job) {
         cluster.jdbc.update("insert into hold values (?)", job);
-        await("a run of " + job + " is waiting", () -> cluster.number("select count(*) from hold") == 0);
+        await("a run of " + job + " is waiting", () -> cluster.queryLong("select count(*) from hold") == 0);
         return attempts(cluster, "attempt where held and job = ? order by id desc", job)
                 .get(0);
     }
@@ -141,7 +141,7 @@ class KilledJobTests {
             assertThat(attempts(cluster, "done where job = ? and tick = ?", RELIABLE, first.tick()))
                     .containsExactly(all.get(1));
         }
-        assertThat(cluster.number("select count(*) - count(distinct tick) from attempt where job = ?", RELIABLE))
+        assertThat(cluster.queryLong("select count(*) - count(distinct tick) from attempt where job = ?", RELIABLE))
                 .as("repeated runs")
                 .isEqualTo(interrupted.size());
         assertThat(attempts(cluster, "history where job = ? and outcome = 'CRASHED' order by tick", RELIABLE))
@@ -166,8 +166,8 @@ class KilledJobTests {
                 .as("successes in the history without a commit")
                 .isEmpty();
         // The next run copies the history, so the last one is missing
-        String beforeTheLast = " where id < (select max(id) from attempt where job = done.job)";
-        assertThat(cluster.jdbc.queryForList(done + beforeTheLast + " except " + succeeded))
+        String exceptLastRun = " where id < (select max(id) from attempt where job = done.job)";
+        assertThat(cluster.jdbc.queryForList(done + exceptLastRun + " except " + succeeded))
                 .as("committed runs missing from the history")
                 .isEmpty();
     }

@@ -31,15 +31,15 @@ import org.springframework.jdbc.core.JdbcTemplate;
 class KilledListenerTests {
 
     private static final int KILLS = 2;
-    private static final int BETWEEN = 150;
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final int SALES_BETWEEN_KILLS = 150;
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final int port = new Ports(ProcessHandle.current().pid()).next();
     private final Path log = Path.of("target", "processes", "listener.log");
 
     @Test
     @Timeout(300)
-    void everySaleIsBookedOnceHoweverOftenTheListenerIsStoppedOrKilled() throws Exception {
+    void everySaleIsBookedOnceDespiteListenerKills() throws Exception {
         Files.createDirectories(log.getParent());
         try (EmbeddedPostgres postgres = EmbeddedPostgres.start();
                 ConfigurableApplicationContext publisher = publisher()) {
@@ -50,9 +50,9 @@ class KilledListenerTests {
             for (int run = 0; run <= KILLS; run++) {
                 Process listener = listener(postgres.getJdbcUrl("postgres", "postgres"));
                 try {
-                    awaitPart(messages, jdbc);
-                    int enough = published + BETWEEN;
-                    while (published < enough || run < KILLS && booked(jdbc).size() < enough - BETWEEN / 2) {
+                    awaitListenerJoined(messages, jdbc);
+                    int target = published + SALES_BETWEEN_KILLS;
+                    while (published < target || run < KILLS && booked(jdbc).size() < target - SALES_BETWEEN_KILLS / 2) {
                         messages.publish("sales", ++published);
                     }
                     int last = published;
@@ -84,10 +84,10 @@ class KilledListenerTests {
     }
 
     /** Publishes probe messages, which are not counted as sales, until the current listener has booked one. */
-    private static void awaitPart(CrossInstanceSynchronizer messages, JdbcTemplate jdbc) {
+    private static void awaitListenerJoined(CrossInstanceSynchronizer messages, JdbcTemplate jdbc) {
         int before = count(jdbc);
         Awaitility.await("the listener has joined")
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 // The publisher itself joins only shortly after it has started
                 .ignoreExceptionsInstanceOf(MessageRefusedException.class)
                 .until(() -> {
@@ -105,8 +105,8 @@ class KilledListenerTests {
         return jdbc.queryForList("select number from booked where number > 0 order by id", Integer.class);
     }
 
-    private static void await(String what, java.util.concurrent.Callable<Boolean> condition) {
-        Awaitility.await(what).atMost(PATIENCE).until(condition);
+    private static void await(String description, java.util.concurrent.Callable<Boolean> condition) {
+        Awaitility.await(description).atMost(TIMEOUT).until(condition);
     }
 
     private ConfigurableApplicationContext publisher() {

@@ -25,15 +25,15 @@ import org.springframework.jdbc.core.JdbcTemplate;
 class KilledPublisherTests {
 
     private static final int KILLS = 2;
-    private static final int BETWEEN = 150;
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final int SALES_BETWEEN_KILLS = 150;
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     private final int port = new Ports(ProcessHandle.current().pid()).next();
     private final Path log = Path.of("target", "processes", "seller.log");
 
     @Test
     @Timeout(300)
-    void everySaleThatWasCommittedIsBookedOnceHoweverOftenItsPublisherIsKilled() throws Exception {
+    void committedSalesAreBookedOnceDespitePublisherKills() throws Exception {
         Files.createDirectories(log.getParent());
         try (EmbeddedPostgres postgres = EmbeddedPostgres.start()) {
             JdbcTemplate jdbc = new JdbcTemplate(postgres.getPostgresDatabase());
@@ -43,10 +43,10 @@ class KilledPublisherTests {
             ConfigurableApplicationContext books = books(database);
             try (books) {
                 for (int run = 0; run < KILLS; run++) {
-                    int enough = numbers(jdbc, "sold").size() + BETWEEN;
+                    int target = numbers(jdbc, "sold").size() + SALES_BETWEEN_KILLS;
                     Process seller = seller(database);
                     try {
-                        await("the seller has made enough sales", () -> numbers(jdbc, "sold").size() >= enough);
+                        await("the seller has made enough sales", () -> numbers(jdbc, "sold").size() >= target);
                     } finally {
                         seller.destroyForcibly().waitFor();
                     }
@@ -67,8 +67,8 @@ class KilledPublisherTests {
         return jdbc.queryForList("select number from " + table + " order by number", Integer.class);
     }
 
-    private static void await(String what, java.util.concurrent.Callable<Boolean> condition) {
-        Awaitility.await(what).atMost(PATIENCE).until(condition);
+    private static void await(String description, java.util.concurrent.Callable<Boolean> condition) {
+        Awaitility.await(description).atMost(TIMEOUT).until(condition);
     }
 
     private ConfigurableApplicationContext books(String database) {

@@ -10,9 +10,9 @@ package io.coordination.process;
  * @param at the time of the event
  * @param until the end of the lease as its holder knew it at {@code at}; equal to {@code at} if the lease did not count
  *     as held then
- * @param words a human-readable text, or the name under which a test requested the event
+ * @param detail a human-readable text, or the name under which a test requested the event
  */
-record Line(Kind kind, String seat, long token, long began, long at, long until, String words) {
+record Line(Kind kind, String seat, long token, long began, long at, long until, String detail) {
 
     enum Kind {
         /** The instance is ready, because its vote counts. */
@@ -59,12 +59,12 @@ record Line(Kind kind, String seat, long token, long began, long at, long until,
 
     private static final int FIELDS = 7;
 
-    static Line of(Kind kind, String words) {
+    static Line of(Kind kind, String detail) {
         long now = System.nanoTime();
-        return new Line(kind, NO_SEAT, 0, now, now, now, words);
+        return new Line(kind, NO_SEAT, 0, now, now, now, detail);
     }
 
-    static boolean isWhole(String text) {
+    static boolean isComplete(String text) {
         return text.endsWith(END);
     }
 
@@ -88,6 +88,6 @@ record Line(Kind kind, String seat, long token, long began, long at, long until,
     @Override
     public String toString() {
         return kind + " " + seat + " " + token + " " + began + " " + at + " " + until + " "
-                + words.replaceAll("\\s+", " ") + END;
+                + detail.replaceAll("\\s+", " ") + END;
     }
 }

@@ -29,18 +29,18 @@ class Load implements SmartLifecycle, ApplicationListener<AvailabilityChangeEven
     /** The first worker locks through the annotation, and the last one holds its leases for longer. */
     private static final int WORKERS = 3;
 
-    private static final int LONG_ONE_IN = 10;
+    private static final int LONG_HOLD_ONE_IN = 10;
 
     private final DistributedLockManager locks;
     private final BoxOffice boxOffice;
     private final Ledger ledger;
-    private final Voice voice;
+    private final Reporter voice;
     private final long seed;
     private final List<Thread> workers = new ArrayList<>();
     private final CountDownLatch stopped = new CountDownLatch(1);
     private volatile boolean running;
 
-    Load(DistributedLockManager locks, BoxOffice boxOffice, Ledger ledger, Voice voice, long seed) {
+    Load(DistributedLockManager locks, BoxOffice boxOffice, Ledger ledger, Reporter voice, long seed) {
         this.locks = locks;
         this.boxOffice = boxOffice;
         this.ledger = ledger;
@@ -51,7 +51,7 @@ class Load implements SmartLifecycle, ApplicationListener<AvailabilityChangeEven
     @Override
     public void onApplicationEvent(AvailabilityChangeEvent<ReadinessState> event) {
         if (event.getState() == ReadinessState.ACCEPTING_TRAFFIC && workers.isEmpty()) {
-            voice.say(Kind.READY, "ready");
+            voice.report(Kind.READY, "ready");
             for (int i = 0; i < WORKERS; i++) {
                 Random random = new Random(seed + i);
                 boolean annotated = i == 0;
@@ -68,61 +68,61 @@ class Load implements SmartLifecycle, ApplicationListener<AvailabilityChangeEven
             while (!pause(random.nextInt(40))) {
                 String seat = String.valueOf(random.nextInt(SEATS));
                 int hold = slow ? slowHold(random) : random.nextInt(20);
-                long asked = System.nanoTime();
+                long requestedAt = System.nanoTime();
                 try {
                     if (annotated) {
-                        sell(seat, hold, asked);
+                        sell(seat, hold, requestedAt);
                     } else {
-                        acquire(seat, hold, asked);
+                        acquire(seat, hold, requestedAt);
                     }
                 } catch (LockNotAcquiredException refused) {
                     long now = System.nanoTime();
-                    voice.say(new Line(Kind.REFUSED, seat, 0, asked, now, now, refused.reason() + " " + refused));
+                    voice.report(new Line(Kind.REFUSED, seat, 0, requestedAt, now, now, refused.reason() + " " + refused));
                 }
             }
-        } catch (InterruptedException | RuntimeException broken) {
-            voice.say(Kind.BROKEN, Thread.currentThread().getName() + " has failed: " + broken);
+        } catch (InterruptedException | RuntimeException failure) {
+            voice.report(Kind.BROKEN, Thread.currentThread().getName() + " has failed: " + failure);
         }
     }
 
     /** Long enough to overlap with a fault, and sometimes long enough to need renewals. */
     private static int slowHold(Random random) {
-        return random.nextInt(LONG_ONE_IN) == 0 ? 1_000 + random.nextInt(1_000) : 50 + random.nextInt(400);
+        return random.nextInt(LONG_HOLD_ONE_IN) == 0 ? 1_000 + random.nextInt(1_000) : 50 + random.nextInt(400);
     }
 
-    private void acquire(String seat, int hold, long asked) throws InterruptedException {
+    private void acquire(String seat, int hold, long requestedAt) throws InterruptedException {
         Lease lease = locks.acquire(Resource.of(NAME, seat));
-        Turn turn = new Turn(voice, ledger, lease, asked, "acquired");
-        spend(turn, hold);
+        LeaseSession turn = new LeaseSession(voice, ledger, lease, requestedAt, "acquired");
+        useLease(turn, hold);
         turn.release();
     }
 
-    private void sell(String seat, int hold, long asked) {
-        AtomicReference<Turn> made = new AtomicReference<>();
-        long[] began = {asked};
+    private void sell(String seat, int hold, long requestedAt) {
+        AtomicReference<LeaseSession> created = new AtomicReference<>();
+        long[] began = {requestedAt};
         try {
             boxOffice.sell(seat, lease -> {
-                Turn turn = new Turn(voice, ledger, lease, asked, "annotated");
-                made.set(turn);
-                spend(turn, hold);
-                began[0] = turn.ending();
+                LeaseSession turn = new LeaseSession(voice, ledger, lease, requestedAt, "annotated");
+                created.set(turn);
+                useLease(turn, hold);
+                began[0] = turn.reportReleasing();
             });
         } catch (LeaseLostException lost) {
             // Already reported by the loss listener
         } finally {
-            Turn turn = made.get();
+            LeaseSession turn = created.get();
             if (turn != null) {
-                turn.ended(began[0]);
+                turn.reportReleased(began[0]);
             }
         }
     }
 
-    private void spend(Turn turn, int hold) {
+    private void useLease(LeaseSession turn, int hold) {
         turn.begin();
         pause(hold / 2);
         turn.write();
         pause(hold / 2);
-        turn.look();
+        turn.reportHeld();
     }
 
     /** Returns true, without waiting for the full time, if the instance stops. */

@@ -37,7 +37,7 @@ class OrderingInstance {
     private static final Logger log = LoggerFactory.getLogger(OrderingInstance.class);
     private static final int THREADS = 2;
     private static final int PAUSE_MILLIS = 25;
-    private static final int ROLLED_BACK = 10;
+    private static final int ROLLBACK_ONE_IN = 10;
 
     /** The row stays locked until the commit, so the sequence is the commit order. Rows that a paused process has locked are skipped. */
     private static final String NEXT_ORDER = """
@@ -110,7 +110,7 @@ class OrderingInstance {
     private void order(TransactionStatus status) {
         jdbc.query(NEXT_ORDER, (row, number) -> new Order(row.getLong(1), row.getInt(2)), node)
                 .forEach(order -> messages.publish(TOPIC, order));
-        if (ThreadLocalRandom.current().nextInt(ROLLED_BACK) == 0) {
+        if (ThreadLocalRandom.current().nextInt(ROLLBACK_ONE_IN) == 0) {
             status.setRollbackOnly();
         }
     }

@@ -13,8 +13,8 @@ import org.springframework.jdbc.core.JdbcTemplate;
  */
 final class PaymentService {
 
-    private static final int LONGEST_REQUEST_MILLIS = 100;
-    private static final int LONGEST_ANSWER_MILLIS = 200;
+    private static final int MAX_REQUEST_DELAY_MILLIS = 100;
+    private static final int MAX_RESPONSE_DELAY_MILLIS = 200;
 
     private static final String CHARGE = """
             insert into payment (attempt, order_id, seat, node, charged) values (?, ?, ?, ?, true)
@@ -39,19 +39,19 @@ final class PaymentService {
         HikariDataSource pool = new HikariDataSource();
         pool.setJdbcUrl(properties.getProperty("spring.datasource.url"));
         PaymentService service = new PaymentService(new JdbcTemplate(pool));
-        Http.serve(Integer.parseInt(properties.getProperty("payments.port")), service::answer);
+        Http.serve(Integer.parseInt(properties.getProperty("payments.port")), service::handle);
         OrderingInstance.forEachLine(() -> {});
     }
 
-    private String answer(List<String> words) throws InterruptedException {
-        Object[] parameters = words.subList(1, words.size()).toArray();
-        Thread.sleep(ThreadLocalRandom.current().nextInt(LONGEST_REQUEST_MILLIS));
-        if (words.get(0).equals("refund")) {
+    private String handle(List<String> request) throws InterruptedException {
+        Object[] parameters = request.subList(1, request.size()).toArray();
+        Thread.sleep(ThreadLocalRandom.current().nextInt(MAX_REQUEST_DELAY_MILLIS));
+        if (request.get(0).equals("refund")) {
             jdbc.update(REFUND, parameters);
         } else if (Boolean.TRUE.equals(jdbc.queryForObject(CHARGE, Boolean.class, parameters))) {
-            throw new IllegalStateException("The charge " + words.get(1) + " is rejected: it has already been refunded.");
+            throw new IllegalStateException("The charge " + request.get(1) + " is rejected: it has already been refunded.");
         }
-        Thread.sleep(ThreadLocalRandom.current().nextInt(LONGEST_ANSWER_MILLIS));
+        Thread.sleep(ThreadLocalRandom.current().nextInt(MAX_RESPONSE_DELAY_MILLIS));
         return "done";
     }
 }

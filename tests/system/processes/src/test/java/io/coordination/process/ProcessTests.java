@@ -41,7 +41,7 @@ class ProcessTests {
     }
 
     @AfterEach
-    void theHistoryHasNoFault() {
+    void verifyHistory() {
         cluster.heal();
         messages.check();
         assertThat(history.violations()).isEmpty();
@@ -56,13 +56,13 @@ class ProcessTests {
     }
 
     @Test
-    void theOthersGoOnAfterAKill() {
+    void othersContinueAfterKill() {
         cluster.killLeaderAndRestartIt();
     }
 
     /** The pause lasts until the process's links time out. It must still handle all messages from that period. */
     @Test
-    void theLateWriteOfAPausedProcessIsFencedOff() {
+    void lateWriteOfPausedProcessIsFencedOff() {
         cluster.pauseLeaderPastItsLeases(paused -> cluster.await(
                 paused + " is gone",
                 () -> cluster.links(paused.equals(A) ? B : A).contains(paused + "=GONE")));
@@ -70,7 +70,7 @@ class ProcessTests {
     }
 
     @Test
-    void withoutAMajorityNothingIsAcquiredUntilItIsBack() {
+    void nothingIsAcquiredUntilMajorityReturns() {
         cluster.child(B).stop();
         cluster.child(C).stop();
         long lastLease = System.nanoTime() + Cluster.LEASE.toNanos();
@@ -82,14 +82,14 @@ class ProcessTests {
                 .contains(C);
         assertThat(history.lastHeld(A)).isLessThan(lastLease);
 
-        cluster.child(B).goOn();
-        cluster.child(C).goOn();
+        cluster.child(B).resume();
+        cluster.child(C).resume();
         cluster.awaitProgress(Cluster.NODES);
     }
 
     /** Restarts the instance that has a data directory. {@code scripts/rolling-update} restarts all instances. */
     @Test
-    void theOthersGoOnDuringAnOrderlyRestart() {
+    void othersContinueDuringGracefulRestart() {
         cluster.child(A).terminate();
         cluster.awaitProgress(List.of(B, C));
         cluster.heal();
@@ -97,7 +97,7 @@ class ProcessTests {
     }
 
     @Test
-    void aLinkThatIsCutKeepsNobodyFromGoingOn() {
+    void cutLinkBlocksNoInstance() {
         cluster.wires().cut(A, B);
 
         cluster.awaitProgress(Cluster.NODES);
@@ -108,7 +108,7 @@ class ProcessTests {
     }
 
     @Test
-    void aNodeThatNothingReachesHoldsNothingUntilItIsReachedAgain() {
+    void isolatedInstanceHoldsNothingUntilReconnected() {
         cluster.wires().silence(C);
         long lastLease = System.nanoTime() + Cluster.LEASE.toNanos();
 
@@ -133,7 +133,7 @@ class ProcessTests {
     private static String awaitRefusal(String node, long since) {
         AtomicReference<String> refusal = new AtomicReference<>("");
         cluster.await(node + " is refused because too few voters respond", () -> {
-            history.refusal(node, since).ifPresent(line -> refusal.set(line.words()));
+            history.refusal(node, since).ifPresent(line -> refusal.set(line.detail()));
             return refusal.get().contains("voters answered");
         });
         return refusal.get();

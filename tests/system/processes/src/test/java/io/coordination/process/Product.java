@@ -27,13 +27,13 @@ record Product(String name, String classPath, String scripts, List<String> argum
 
     /** Returns a released version, with the libraries of this process. */
     static Product released(Path jars) {
-        String others = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+        String libraries = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
                 .filter(entry -> !entry.matches(".*/coordination-(core|spring-boot-starter)/target/.*"))
                 .collect(Collectors.joining(File.pathSeparator));
         Path starter = jars.resolve("coordination-spring-boot-starter.jar").toAbsolutePath();
         return new Product(
                 String.valueOf(jars.getFileName()),
-                jars + "/*" + File.pathSeparator + others,
+                jars + "/*" + File.pathSeparator + libraries,
                 "jar:" + starter.toUri() + "!/" + SCRIPTS,
                 List.of());
     }

@@ -19,18 +19,18 @@ final class Progress {
     synchronized void add(Run run, Line line) {
         // Ignore progress that needs no other instance: a leader writes without waiting for a seat, and an instance
         // receives its own messages
-        if (line.seat().equals(Leading.GROUP) || line.words().startsWith(run + ":")) {
+        if (line.seat().equals(LeaderWorkload.GROUP) || line.detail().startsWith(run + ":")) {
             return;
         }
         Work work = new Work(run.node, line.kind());
-        Long before = latest.put(work, line.at());
-        if (before != null) {
-            longestPauses.merge(work, line.at() - before, Math::max);
+        Long previous = latest.put(work, line.at());
+        if (previous != null) {
+            longestPauses.merge(work, line.at() - previous, Math::max);
         }
     }
 
     /** Returns whether an instance has reported an event of this kind after the given time. */
-    synchronized boolean hasSaid(String node, Kind kind, long since) {
+    synchronized boolean hasReported(String node, Kind kind, long since) {
         return latest.getOrDefault(new Work(node, kind), Long.MIN_VALUE) > since;
     }
 
@@ -39,7 +39,7 @@ final class Progress {
         return Duration.ofNanos(longestPauses.getOrDefault(new Work(node, kind), 0L));
     }
 
-    synchronized void forgetPauses() {
+    synchronized void resetPauses() {
         longestPauses.clear();
     }
 }

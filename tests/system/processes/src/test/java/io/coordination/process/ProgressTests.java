@@ -11,31 +11,31 @@ class ProgressTests {
     private final Progress progress = new Progress();
 
     @Test
-    void theLongestPauseIsFoundAlsoAcrossARestart() {
-        says(1, Kind.ACCEPTED, "0", 1, "acquired");
-        says(1, Kind.ACCEPTED, "0", 3, "acquired");
-        says(2, Kind.ACCEPTED, "1", 8, "acquired");
-        says(2, Kind.ACCEPTED, "1", 9, "acquired");
+    void longestPauseIsTrackedAcrossRestart() {
+        report(1, Kind.ACCEPTED, "0", 1, "acquired");
+        report(1, Kind.ACCEPTED, "0", 3, "acquired");
+        report(2, Kind.ACCEPTED, "1", 8, "acquired");
+        report(2, Kind.ACCEPTED, "1", 9, "acquired");
         assertThat(progress.longestPause("box-a", Kind.ACCEPTED)).isEqualTo(Duration.ofSeconds(5));
 
-        progress.forgetPauses();
-        says(2, Kind.ACCEPTED, "1", 11, "acquired");
+        progress.resetPauses();
+        report(2, Kind.ACCEPTED, "1", 11, "acquired");
         assertThat(progress.longestPause("box-a", Kind.ACCEPTED)).isEqualTo(Duration.ofSeconds(2));
     }
 
     @Test
-    void whatAnInstanceDoesWithoutTheOthersDoesNotCount() {
-        says(1, Kind.ACCEPTED, Leading.GROUP, 1, "leads");
-        says(1, Kind.HEARD, Line.NO_SEAT, 1, "box-a/1:17");
-        assertThat(progress.hasSaid("box-a", Kind.ACCEPTED, 0)).isFalse();
-        assertThat(progress.hasSaid("box-a", Kind.HEARD, 0)).isFalse();
+    void localOnlyWorkDoesNotCountAsProgress() {
+        report(1, Kind.ACCEPTED, LeaderWorkload.GROUP, 1, "leads");
+        report(1, Kind.HEARD, Line.NO_SEAT, 1, "box-a/1:17");
+        assertThat(progress.hasReported("box-a", Kind.ACCEPTED, 0)).isFalse();
+        assertThat(progress.hasReported("box-a", Kind.HEARD, 0)).isFalse();
 
-        says(1, Kind.HEARD, Line.NO_SEAT, 1, "box-b/2:17");
-        assertThat(progress.hasSaid("box-a", Kind.HEARD, 0)).isTrue();
+        report(1, Kind.HEARD, Line.NO_SEAT, 1, "box-b/2:17");
+        assertThat(progress.hasReported("box-a", Kind.HEARD, 0)).isTrue();
     }
 
-    private void says(int run, Kind kind, String seat, int seconds, String words) {
+    private void report(int run, Kind kind, String seat, int seconds, String detail) {
         long at = Duration.ofSeconds(seconds).toNanos();
-        progress.add(new Run("box-a", run), new Line(kind, seat, 0, at, at, at, words));
+        progress.add(new Run("box-a", run), new Line(kind, seat, 0, at, at, at, detail));
     }
 }

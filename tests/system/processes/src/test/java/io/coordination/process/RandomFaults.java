@@ -22,14 +22,14 @@ import java.util.concurrent.Future;
 final class RandomFaults {
 
     private static final List<ServerFault> KINDS = List.of(ServerFault.values());
-    private static final int ONE_ON_ALL_SERVERS_IN = 12;
-    private static final int LONGEST_CALM_MILLIS = 1_500;
+    private static final int ALL_SERVERS_ONE_IN = 12;
+    private static final int MAX_DELAY_MILLIS = 1_500;
 
-    private record Strike(ServerFault fault, List<TicketServer> servers, Duration calmBefore, Duration length) {
+    private record PlannedFault(ServerFault fault, List<TicketServer> servers, Duration delayBefore, Duration length) {
 
         /** Estimates the time until the servers sell again. Used only to spread the faults evenly. */
         Duration estimatedTime() {
-            return calmBefore.plus(length).plusSeconds(fault == ServerFault.KILL ? 8 : 1);
+            return delayBefore.plus(length).plusSeconds(fault == ServerFault.KILL ? 8 : 1);
         }
     }
 
@@ -46,17 +46,17 @@ final class RandomFaults {
         ExecutorService threads = Executors.newCachedThreadPool();
         Map<TicketServer, Future<?>> latest = new HashMap<>();
         try {
-            for (Strike strike : plan(faults)) {
+            for (PlannedFault plannedFault : plan(faults)) {
                 List<Future<?>> earlier = new ArrayList<>();
-                strike.servers().stream()
+                plannedFault.servers().stream()
                         .filter(latest::containsKey)
                         .forEach(server -> earlier.add(latest.get(server)));
                 Future<?> ended = threads.submit(() -> {
                     awaitAll(earlier);
-                    run(strike);
+                    run(plannedFault);
                     return null;
                 });
-                strike.servers().forEach(server -> latest.put(server, ended));
+                plannedFault.servers().forEach(server -> latest.put(server, ended));
             }
             awaitAll(latest.values());
         } finally {
@@ -67,8 +67,8 @@ final class RandomFaults {
     /**
      * Each kind occurs once before any kind is repeated. The first fault is a kill, because its restart takes longest.
      */
-    private List<Strike> plan(int faults) {
-        List<Strike> strikes = new ArrayList<>();
+    private List<PlannedFault> plan(int faults) {
+        List<PlannedFault> plannedFaults = new ArrayList<>();
         List<ServerFault> kinds = new ArrayList<>(KINDS);
         Map<TicketServer, Duration> busy = new HashMap<>();
         shop.servers.forEach(server -> busy.put(server, Duration.ZERO));
@@ -79,35 +79,35 @@ final class RandomFaults {
                 Collections.shuffle(kinds, random);
             }
             boolean mayHitAll = planned >= KINDS.size() && planned + shop.servers.size() <= faults;
-            List<TicketServer> servers = mayHitAll && random.nextInt(ONE_ON_ALL_SERVERS_IN) == 0
+            List<TicketServer> servers = mayHitAll && random.nextInt(ALL_SERVERS_ONE_IN) == 0
                     ? shop.servers
                     : List.of(Collections.min(shop.servers, Comparator.comparing(busy::get)));
             ServerFault fault = kinds.remove(0);
-            Duration calm = Duration.ofMillis(random.nextInt(LONGEST_CALM_MILLIS));
-            Strike strike = new Strike(fault, servers, calm, fault.length(random));
+            Duration delay = Duration.ofMillis(random.nextInt(MAX_DELAY_MILLIS));
+            PlannedFault plannedFault = new PlannedFault(fault, servers, delay, fault.length(random));
             Duration begin = Collections.max(servers.stream().map(busy::get).toList());
-            servers.forEach(server -> busy.put(server, begin.plus(strike.estimatedTime())));
-            strikes.add(strike);
+            servers.forEach(server -> busy.put(server, begin.plus(plannedFault.estimatedTime())));
+            plannedFaults.add(plannedFault);
             planned += servers.size();
         }
-        return strikes;
+        return plannedFaults;
     }
 
-    private void run(Strike strike) throws IOException, InterruptedException {
-        strike.servers().forEach(TicketServer::awaitSales);
-        Thread.sleep(strike.calmBefore().toMillis());
-        for (TicketServer server : strike.servers()) {
-            shop.begin(strike.fault(), server);
+    private void run(PlannedFault plannedFault) throws IOException, InterruptedException {
+        plannedFault.servers().forEach(TicketServer::awaitSales);
+        Thread.sleep(plannedFault.delayBefore().toMillis());
+        for (TicketServer server : plannedFault.servers()) {
+            shop.begin(plannedFault.fault(), server);
         }
-        Thread.sleep(strike.length().toMillis());
-        for (TicketServer server : strike.servers()) {
-            shop.end(strike.fault(), server);
+        Thread.sleep(plannedFault.length().toMillis());
+        for (TicketServer server : plannedFault.servers()) {
+            shop.end(plannedFault.fault(), server);
         }
     }
 
-    private static void awaitAll(Iterable<Future<?>> strikes) throws InterruptedException, ExecutionException {
-        for (Future<?> strike : strikes) {
-            strike.get();
+    private static void awaitAll(Iterable<Future<?>> plannedFaults) throws InterruptedException, ExecutionException {
+        for (Future<?> plannedFault : plannedFaults) {
+            plannedFault.get();
         }
     }
 }

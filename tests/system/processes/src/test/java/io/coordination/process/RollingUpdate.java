@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Replaces three instances of a release with the current build and back again, one at a time and under load.
  *
- * <p>Arguments: the folder of the released jars; the stores and {@linkplain Way link types} to test, or none for all;
+ * <p>Arguments: the folder of the released jars; the stores and {@linkplain LinkType link types} to test, or none for all;
  * and properties for the instances of the current build, such as {@code --coordination.store=local} to confirm that the
  * checks detect violations.
  */
@@ -27,7 +27,7 @@ final class RollingUpdate {
             Kind.HEARD, "message from another instance",
             Kind.CHANGED, "change of the shared state");
 
-    private static final int MOST_PRINTED = 10;
+    private static final int MAX_PRINTED = 10;
 
     /**
      * The longest time without success at one instance while an instance was being replaced.
@@ -62,32 +62,32 @@ final class RollingUpdate {
     private final History history;
 
     /** Null for listed instances. */
-    private final @Nullable Way way;
+    private final @Nullable LinkType way;
 
     private final HandledMessages messages;
-    private final MessagesOfCopies messagesOfCopies;
+    private final MessageLossChecker lossChecker;
 
-    private RollingUpdate(Cluster cluster, @Nullable Way way, PrintStream out) {
+    private RollingUpdate(Cluster cluster, @Nullable LinkType way, PrintStream out) {
         this.out = out;
         this.cluster = cluster;
         this.way = way;
         this.history = cluster.history();
         cluster.awaitProgress(cluster.nodes);
-        awaitLinksOfCopies();
+        awaitDiscoveredLinks();
         this.messages = new HandledMessages(cluster);
-        this.messagesOfCopies = new MessagesOfCopies(cluster);
+        this.lossChecker = new MessageLossChecker(cluster);
     }
 
     public static void main(String[] arguments) {
         Product released = Product.released(Path.of(arguments[0]));
         List<String> chosen = List.of(arguments).subList(1, arguments.length);
-        Product today = Product.today(
+        Product current = Product.today(
                 chosen.stream().filter(each -> each.startsWith("--")).toList());
         List<String> names =
                 chosen.stream().filter(each -> !each.startsWith("--")).toList();
         List<Store> stores = named(Store.values(), names);
-        List<Way> ways = named(Way.values(), names);
-        List<String> known = Stream.concat(Stream.of(Store.values()), Stream.of(Way.values()))
+        List<LinkType> ways = named(LinkType.values(), names);
+        List<String> known = Stream.concat(Stream.of(Store.values()), Stream.of(LinkType.values()))
                 .map(RollingUpdate::name)
                 .toList();
         if (!known.containsAll(names)) {
@@ -101,10 +101,10 @@ final class RollingUpdate {
         for (Store store : stores) {
             // Instances on a database or Redis discover each other, unless their release does not support that
             if (store == Store.PEERS || released.name().equals("0.1")) {
-                passed &= passes(released, today, store, null, out);
+                passed &= passes(released, current, store, null, out);
             } else {
-                for (Way way : ways) {
-                    passed &= passes(released, today, store, way, out);
+                for (LinkType way : ways) {
+                    passed &= passes(released, current, store, way, out);
                 }
             }
         }
@@ -122,12 +122,12 @@ final class RollingUpdate {
         return value.name().toLowerCase(Locale.ROOT);
     }
 
-    private static boolean passes(Product released, Product today, Store store, @Nullable Way way, PrintStream out) {
+    private static boolean passes(Product released, Product current, Store store, @Nullable LinkType way, PrintStream out) {
         String name = released.name() + "-" + name(store) + (way == null ? "" : "-" + name(way));
         try (Cluster cluster = start("update-" + name, store, way, released)) {
             RollingUpdate update = new RollingUpdate(cluster, way, out);
             boolean passed = true;
-            for (Product next : List.of(today, released)) {
+            for (Product next : List.of(current, released)) {
                 passed &= update.passes(name + " to " + next.name(), next);
             }
             return passed;
@@ -137,7 +137,7 @@ final class RollingUpdate {
         }
     }
 
-    private static Cluster start(String name, Store store, @Nullable Way way, Product released) {
+    private static Cluster start(String name, Store store, @Nullable LinkType way, Product released) {
         List<String> arguments = new ArrayList<>(List.of(
                 "--spring.application.name=update",
                 "--coordination.jdbc.initialize-schema=always",
@@ -145,10 +145,10 @@ final class RollingUpdate {
         if (way == null) {
             return new Cluster(name, 1, store, released, arguments.toArray(String[]::new));
         }
-        arguments.add("--coordination.peers.direct=" + (way == Way.DIRECT));
+        arguments.add("--coordination.peers.direct=" + (way == LinkType.DIRECT));
         // About 40 messages per second from each instance, so that every start and stop overlaps with some
         arguments.add("--process.talk-pause=50");
-        return Cluster.ofCopies(name, Cluster.NODES.size(), store, released, arguments.toArray(String[]::new));
+        return Cluster.ofDiscovered(name, Cluster.NODES.size(), store, released, arguments.toArray(String[]::new));
     }
 
     /** Runs one update, and prints its result. */
@@ -164,23 +164,23 @@ final class RollingUpdate {
             details = "; at most " + Collections.max(pauses, Comparator.comparing(Pause::length));
             pauses.stream()
                     .filter(pause -> !pause.isExplained())
-                    .forEach(pause -> history.violated("The pause is longer than the restart explains: " + pause + "."));
+                    .forEach(pause -> history.addViolation("The pause is longer than the restart explains: " + pause + "."));
             if (way != null) {
-                cluster.nodes.forEach(messagesOfCopies::awaitAll);
+                cluster.nodes.forEach(lossChecker::awaitAll);
             }
             messages.check();
             details += "; " + history.published(began, Long.MAX_VALUE).size() + " messages published, "
                     + (history.count(Kind.UNSAID) - refused) + " refused";
         } catch (IllegalStateException stuck) {
             cluster.check();
-            history.violated(String.valueOf(stuck.getMessage()));
+            history.addViolation(String.valueOf(stuck.getMessage()));
         }
         List<String> violations = history.violations();
         List<String> found = violations.subList(known, violations.size());
         out.println(title + ": " + (found.isEmpty() ? "passed" : "FAILED") + details);
-        found.stream().limit(MOST_PRINTED).forEach(violation -> out.println("    " + violation));
-        if (found.size() > MOST_PRINTED) {
-            out.println("    and " + (found.size() - MOST_PRINTED) + " more");
+        found.stream().limit(MAX_PRINTED).forEach(violation -> out.println("    " + violation));
+        if (found.size() > MAX_PRINTED) {
+            out.println("    and " + (found.size() - MAX_PRINTED) + " more");
         }
         return found.isEmpty();
     }
@@ -188,10 +188,10 @@ final class RollingUpdate {
     private List<Pause> replace(String replaced, Product next) {
         Child stopping = cluster.child(replaced);
         if (way != null) {
-            messagesOfCopies.awaitAll(replaced);
+            lossChecker.awaitAll(replaced);
         }
         Progress progress = history.progress();
-        progress.forgetPauses();
+        progress.resetPauses();
         long began = System.nanoTime();
         stopping.terminate();
         cluster.start(replaced, next);
@@ -202,19 +202,19 @@ final class RollingUpdate {
             for (Kind kind : WORK.keySet()) {
                 cluster.await(
                         "a " + WORK.get(kind) + " at " + node + " after " + replaced + " started with " + next.name(),
-                        () -> progress.hasSaid(node, kind, ready));
+                        () -> progress.hasReported(node, kind, ready));
                 pauses.add(new Pause(
                         node, kind, progress.longestPause(node, kind), replaced, Duration.ofNanos(ready - began)));
             }
         }
         if (way != null) {
-            messagesOfCopies.checkStopped(stopping);
+            lossChecker.checkStopped(stopping);
         }
-        awaitLinksOfCopies();
+        awaitDiscoveredLinks();
         return pauses;
     }
 
-    private void awaitLinksOfCopies() {
+    private void awaitDiscoveredLinks() {
         if (way != null) {
             cluster.awaitLinks(way);
         }

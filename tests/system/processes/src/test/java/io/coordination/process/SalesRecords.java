@@ -75,7 +75,7 @@ final class SalesRecords {
     }
 
     void awaitNoOpenOperation() {
-        Applications.await("the journal has no open operation", () -> applications.number(OPEN_OPERATIONS) == 0);
+        Applications.await("the journal has no open operation", () -> applications.queryLong(OPEN_OPERATIONS) == 0);
     }
 
     /** Returns the violated rules, each with the rows that violate it. */
@@ -89,7 +89,7 @@ final class SalesRecords {
 
     /** Counts the charges that a process other than their owner has refunded. */
     long undoneByOthers() {
-        return applications.number("select count(distinct attempt) from refund_by_another");
+        return applications.queryLong("select count(distinct attempt) from refund_by_another");
     }
 
     /** Counts the charges that another process refunded while their owner was paused. */
@@ -109,19 +109,19 @@ final class SalesRecords {
         });
         return "faults " + faults
                 + "; orders " + buyers.orders()
-                + ", purchases " + applications.number("select count(*) from ticket")
-                + ", charges " + applications.number("select count(*) from payment where charged")
-                + ", refunds " + applications.number("select count(*) from payment where charged and refunded")
+                + ", purchases " + applications.queryLong("select count(*) from ticket")
+                + ", charges " + applications.queryLong("select count(*) from payment where charged")
+                + ", refunds " + applications.queryLong("select count(*) from payment where charged and refunded")
                 + ", recovered by others " + undoneByOthers()
                 + " (while their owner was paused " + undoneDuringPause()
                 + ", and again after it woke up " + undoneAgainAfterPause() + ")"
                 + ", late charges refused "
-                + applications.number("select count(*) from payment where not charged and node is not null")
+                + applications.queryLong("select count(*) from payment where not charged and node is not null")
                 + "; broken rules " + violations().keySet();
     }
 
     private long undoneDuringPause(String condition) {
-        return applications.number("""
+        return applications.queryLong("""
                 select count(distinct attempt) from refund_by_another r join fault f on f.node = r.owner
                 where f.kind like '%PAUSE' and r.at between f.began and coalesce(f.ended, 'infinity') and\s""" + condition);
     }

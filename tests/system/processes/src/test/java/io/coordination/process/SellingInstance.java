@@ -18,7 +18,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 @EnableAutoConfiguration
 class SellingInstance {
 
-    private static final int ROLLED_BACK = 5;
+    private static final int ROLLBACK_ONE_IN = 5;
 
     public static void main(String[] arguments) throws IOException {
         SpringApplication application = new SpringApplication(SellingInstance.class);
@@ -41,7 +41,7 @@ class SellingInstance {
             transaction.executeWithoutResult(status -> {
                 jdbc.update("insert into sold (number) values (?)", sale);
                 messages.publish("sales", sale);
-                if (sale % ROLLED_BACK == 0) {
+                if (sale % ROLLBACK_ONE_IN == 0) {
                     status.setRollbackOnly();
                 }
             });

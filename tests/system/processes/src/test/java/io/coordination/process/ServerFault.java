@@ -19,16 +19,16 @@ enum ServerFault {
     LOST_ANSWERS(0.1, 1.5),
     LONG_PAUSE(1.5, 2.5);
 
-    private final double fewestLeases;
-    private final double mostLeases;
+    private final double minLeases;
+    private final double maxLeases;
 
-    ServerFault(double fewestLeases, double mostLeases) {
-        this.fewestLeases = fewestLeases;
-        this.mostLeases = mostLeases;
+    ServerFault(double minLeases, double maxLeases) {
+        this.minLeases = minLeases;
+        this.maxLeases = maxLeases;
     }
 
     Duration length(Random random) {
-        return Duration.ofMillis(Math.round(TicketShop.LEASE.toMillis() * random.nextDouble(fewestLeases, mostLeases)));
+        return Duration.ofMillis(Math.round(TicketShop.LEASE.toMillis() * random.nextDouble(minLeases, maxLeases)));
     }
 
     void begin(TicketServer server) throws IOException, InterruptedException {

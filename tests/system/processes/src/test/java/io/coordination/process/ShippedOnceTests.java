@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledOnOs(OS.LINUX)
 class ShippedOnceTests {
 
-    private static final int ROWS_AS_PROGRESS = 30;
+    private static final int PROGRESS_ROWS = 30;
 
     private static final List<String> SETTINGS = List.of(
             "--coordination.messages.topics." + OrderingInstance.TOPIC + ".publish=durable",
@@ -37,7 +37,7 @@ class ShippedOnceTests {
 
     @Test
     @Timeout(300)
-    void everyCommittedOrderIsShippedOnceAndInTheOrderOfItsKey(@TempDir Path data) throws Exception {
+    void committedOrdersAreShippedOnceInKeyOrder(@TempDir Path data) throws Exception {
         RestartablePostgres postgres = new RestartablePostgres(data);
         try (Applications shop = new Applications("shipped-once", postgres::start, SETTINGS)) {
             shop.jdbc.execute(TABLES);
@@ -49,7 +49,7 @@ class ShippedOnceTests {
             shop.start(ShippingInstance.class, "c");
             await(
                     "another process ships the order of the paused process",
-                    () -> shop.number("select count(*) from shipment join held using (order_id)") > 0);
+                    () -> shop.queryLong("select count(*) from shipment join held using (order_id)") > 0);
             shop.signal("a", "CONT");
             shop.sendLine("a");
             awaitWork(shop, "a", "c");
@@ -63,9 +63,9 @@ class ShippedOnceTests {
             shop.stop("a");
             awaitWork(shop, "c");
             shop.stop("c");
-            shop.awaitRows("orders", 5 * ROWS_AS_PROGRESS, "job");
+            shop.awaitRows("orders", 5 * PROGRESS_ROWS, "job");
             shop.stop("job");
-            assertThat(unhandled(shop, "shipment")).isGreaterThanOrEqualTo(5 * ROWS_AS_PROGRESS);
+            assertThat(unhandled(shop, "shipment")).isGreaterThanOrEqualTo(5 * PROGRESS_ROWS);
 
             shop.start(ShippingInstance.class, "d");
             awaitWork(shop, "d");
@@ -74,7 +74,7 @@ class ShippedOnceTests {
             await("all orders are audited", () -> unhandled(shop, "audit") == 0);
             for (String table : List.of("", "_log", "_delivery", "_key", "_dead_letter")) {
                 String name = "coordination_outbox" + table;
-                await(name + " is empty", () -> shop.number("select count(*) from " + name) == 0);
+                await(name + " is empty", () -> shop.queryLong("select count(*) from " + name) == 0);
             }
             shop.killAll();
 
@@ -83,19 +83,19 @@ class ShippedOnceTests {
     }
 
     private static void awaitWork(Applications shop, String... nodes) {
-        shop.awaitRows("orders", ROWS_AS_PROGRESS, nodes);
-        shop.awaitRows("shipment", ROWS_AS_PROGRESS, nodes);
+        shop.awaitRows("orders", PROGRESS_ROWS, nodes);
+        shop.awaitRows("shipment", PROGRESS_ROWS, nodes);
     }
 
     /** Returns when the process has inserted a shipment without committing it. */
     private static void holdShipment(Applications shop, String node) throws IOException {
         shop.jdbc.update("delete from held");
         shop.sendLine(node);
-        await(node + " holds a shipment", () -> shop.number("select count(*) from held") > 0);
+        await(node + " holds a shipment", () -> shop.queryLong("select count(*) from held") > 0);
     }
 
     private static long unhandled(Applications shop, String table) {
-        return shop.number("select count(*) from (select id from orders except select order_id from " + table + ") o");
+        return shop.queryLong("select count(*) from (select id from orders except select order_id from " + table + ") o");
     }
 
     private static void assertShippedOnceAndInOrder(Applications shop) {
@@ -112,7 +112,7 @@ class ShippedOnceTests {
         assertThat(shop.jdbc.queryForList("select order_id from audit except select id from orders"))
                 .as("audited orders that were rolled back")
                 .isEmpty();
-        assertThat(shop.number("select min(n) from (select count(distinct node) as n from orders group by customer) c"))
+        assertThat(shop.queryLong("select min(n) from (select count(distinct node) as n from orders group by customer) c"))
                 .as("processes that published orders of one customer")
                 .isGreaterThan(1);
     }

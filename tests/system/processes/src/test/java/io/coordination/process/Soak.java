@@ -24,13 +24,13 @@ import java.util.concurrent.TimeUnit;
 final class Soak {
 
     private static final List<Fault> FAULTS = List.of(Fault.values());
-    private static final int LONGEST_FAULT = 10_000;
+    private static final int MAX_FAULT_MILLIS = 10_000;
 
     /** Long enough for both ends of a link to time out. */
-    private static final int LONGEST_OF_FEW = 15_000;
+    private static final int MAX_RARE_FAULT_MILLIS = 15_000;
 
-    private static final int ONE_OF = 8;
-    private static final int LONGEST_CALM = 1_500;
+    private static final int RARE_FAULT_ONE_IN = 8;
+    private static final int MAX_GAP_MILLIS = 1_500;
 
     private final long seed;
     private final Random random;
@@ -44,22 +44,22 @@ final class Soak {
 
     public static void main(String[] arguments) throws InterruptedException {
         Duration length = Duration.ofMinutes(arguments.length > 0 ? Long.parseLong(arguments[0]) : 10);
-        boolean isGiven = arguments.length > 1 && !arguments[1].equals("new");
-        long seed = isGiven ? Long.parseLong(arguments[1]) : new Random().nextInt(1_000_000);
-        String[] more = Arrays.copyOfRange(arguments, Math.min(2, arguments.length), arguments.length);
-        boolean passed = new Soak(seed).run(length, more);
+        boolean hasSeed = arguments.length > 1 && !arguments[1].equals("new");
+        long seed = hasSeed ? Long.parseLong(arguments[1]) : new Random().nextInt(1_000_000);
+        String[] properties = Arrays.copyOfRange(arguments, Math.min(2, arguments.length), arguments.length);
+        boolean passed = new Soak(seed).run(length, properties);
         System.exit(passed ? 0 : 1);
     }
 
-    private boolean run(Duration length, String... more) throws InterruptedException {
+    private boolean run(Duration length, String... properties) throws InterruptedException {
         System.out.println("processes: seed " + seed + ", for " + length.toMinutes() + " min");
         long end = System.nanoTime() + length.toNanos();
-        try (Cluster cluster = new Cluster("soak-" + seed, seed, more)) {
+        try (Cluster cluster = new Cluster("soak-" + seed, seed, properties)) {
             History history = cluster.history();
             while (System.nanoTime() < end && history.violations().isEmpty()) {
                 rounds++;
-                String what = round(cluster);
-                System.out.println("round " + rounds + ": " + what + "; so far " + history.summary());
+                String injected = round(cluster);
+                System.out.println("round " + rounds + ": " + injected + "; so far " + history.summary());
             }
             cluster.check();
             System.out.println(verdict(history));
@@ -71,33 +71,33 @@ final class Soak {
     private String round(Cluster cluster) throws InterruptedException {
         List<String> nodes = new ArrayList<>(Cluster.NODES);
         Collections.shuffle(nodes, random);
-        Map<String, Fault> now = new LinkedHashMap<>();
+        Map<String, Fault> roundFaults = new LinkedHashMap<>();
         for (String node : nodes.subList(0, 1 + random.nextInt(nodes.size()))) {
-            now.put(node, FAULTS.get(random.nextInt(FAULTS.size())));
+            roundFaults.put(node, FAULTS.get(random.nextInt(FAULTS.size())));
         }
         try {
-            for (var entry : now.entrySet()) {
+            for (var entry : roundFaults.entrySet()) {
                 faults.merge(entry.getValue(), 1, Integer::sum);
                 entry.getValue().begin(cluster, entry.getKey(), random);
-                pass(random.nextInt(LONGEST_CALM));
+                sleep(random.nextInt(MAX_GAP_MILLIS));
             }
-            pass(random.nextInt(random.nextInt(ONE_OF) == 0 ? LONGEST_OF_FEW : LONGEST_FAULT));
-            for (var entry : now.entrySet()) {
+            sleep(random.nextInt(random.nextInt(RARE_FAULT_ONE_IN) == 0 ? MAX_RARE_FAULT_MILLIS : MAX_FAULT_MILLIS));
+            for (var entry : roundFaults.entrySet()) {
                 entry.getValue().end(cluster, entry.getKey());
-                pass(random.nextInt(LONGEST_CALM));
+                sleep(random.nextInt(MAX_GAP_MILLIS));
             }
             Cluster.NODES.forEach(cluster::awaitReady);
             cluster.awaitLinks();
             cluster.awaitProgress(Cluster.NODES);
             cluster.awaitLeader();
         } catch (IllegalStateException | UncheckedIOException stuck) {
-            cluster.history().violated("Not all instances made progress after " + now + ": " + stuck.getMessage());
+            cluster.history().addViolation("Not all instances made progress after " + roundFaults + ": " + stuck.getMessage());
         }
         cluster.check();
-        return now.toString();
+        return roundFaults.toString();
     }
 
-    private static void pass(int millis) throws InterruptedException {
+    private static void sleep(int millis) throws InterruptedException {
         boolean unused = new CountDownLatch(1).await(millis, TimeUnit.MILLISECONDS);
     }
 

@@ -23,19 +23,19 @@ class StateLoad {
 
     private static final StateDefinition<Light, String> DEFINITION = StateDefinition.<Light, String>named("lamp")
             .initial(Light.OFF)
-            .transition(Light.OFF, Light.ON, way -> way.on("press"))
-            .transition(Light.ON, Light.OFF, way -> way.on("press"))
+            .transition(Light.OFF, Light.ON, transition -> transition.on("press"))
+            .transition(Light.ON, Light.OFF, transition -> transition.on("press"))
             .build();
 
-    private static final int LONGEST_PAUSE = 200;
+    private static final int MAX_PAUSE_MILLIS = 200;
 
     private final AtomicStateManager<Light, String> lamp;
-    private final Voice voice;
+    private final Reporter voice;
     private final Random random;
     private final CountDownLatch stopped = new CountDownLatch(1);
     private final Thread worker = new Thread(this::work, "state");
 
-    StateLoad(SharedStates states, Voice voice, @Value("${process.seed}") long seed) {
+    StateLoad(SharedStates states, Reporter voice, @Value("${process.seed}") long seed) {
         this.lamp = states.of(DEFINITION, "hall");
         this.voice = voice;
         this.random = new Random(seed);
@@ -55,14 +55,14 @@ class StateLoad {
 
     private void work() {
         try {
-            while (!stopped.await(random.nextInt(LONGEST_PAUSE), TimeUnit.MILLISECONDS)) {
+            while (!stopped.await(random.nextInt(MAX_PAUSE_MILLIS), TimeUnit.MILLISECONDS)) {
                 TransitionResult<Light> result = lamp.fire("press");
                 if (result.isDone()) {
-                    voice.say(Kind.CHANGED, String.valueOf(result.version()));
+                    voice.report(Kind.CHANGED, String.valueOf(result.version()));
                 }
             }
-        } catch (InterruptedException | RuntimeException broken) {
-            voice.say(Kind.BROKEN, "state: " + broken);
+        } catch (InterruptedException | RuntimeException failure) {
+            voice.report(Kind.BROKEN, "state: " + failure);
         }
     }
 }

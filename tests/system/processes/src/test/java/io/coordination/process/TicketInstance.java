@@ -40,20 +40,20 @@ class TicketInstance {
     public static void main(String[] arguments) throws IOException {
         ConfigurableApplicationContext application = OrderingInstance.start(arguments, TicketInstance.class);
         int port = application.getEnvironment().getRequiredProperty("tickets.port", Integer.class);
-        Http.serve(port, application.getBean(TicketInstance.class)::answer);
+        Http.serve(port, application.getBean(TicketInstance.class)::handle);
         OrderingInstance.forEachLine(() -> {});
     }
 
-    private String answer(List<String> words) throws InterruptedException {
-        if (words.get(0).equals(RUNNING)) {
+    private String handle(List<String> request) throws InterruptedException {
+        if (request.get(0).equals(RUNNING)) {
             return running.toString();
         }
         running.incrementAndGet();
         try {
-            return sell(Purchase.valueOf(words.get(0)), new Order(words.get(1), words.get(2)))
+            return sell(Purchase.valueOf(request.get(0)), new Order(request.get(1), request.get(2)))
                     .payment();
         } catch (RuntimeException e) {
-            log.info("The purchase {} failed: {}", words, e.toString());
+            log.info("The purchase {} failed: {}", request, e.toString());
             throw e;
         } finally {
             running.decrementAndGet();

@@ -19,7 +19,7 @@ import org.springframework.transaction.annotation.Transactional;
 class TicketSales {
 
     private static final Duration PAYMENT_TIMEOUT = Duration.ofSeconds(10);
-    private static final int ONE_FAILURE_IN = 20;
+    private static final int FAILURE_ONE_IN = 20;
 
     record Order(String id, String seat) {}
 
@@ -131,7 +131,7 @@ class TicketSales {
     }
 
     private static void failSometimes() {
-        if (ThreadLocalRandom.current().nextInt(ONE_FAILURE_IN) == 0) {
+        if (ThreadLocalRandom.current().nextInt(FAILURE_ONE_IN) == 0) {
             throw new IllegalStateException("The sale fails on purpose.");
         }
     }

@@ -17,7 +17,7 @@ final class TicketServer {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final int POOL_SIZE = 10;
-    private static final int TICKETS_AS_PROGRESS = 5;
+    private static final int PROGRESS_TICKETS = 5;
 
     final int port;
     final Wire wire;
@@ -61,7 +61,7 @@ final class TicketServer {
     }
 
     void awaitSales() {
-        applications.awaitRows("ticket", TICKETS_AS_PROGRESS, node);
+        applications.awaitRows("ticket", PROGRESS_TICKETS, node);
     }
 
     /** Returns whether the process responds and has no purchase in progress. */

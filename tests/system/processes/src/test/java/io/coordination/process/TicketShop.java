@@ -26,10 +26,10 @@ final class TicketShop implements AutoCloseable {
     /**
      * Starts the database.
      *
-     * @param data the data directory of the database
+     * @param dataDirectory the data directory of the database
      */
-    TicketShop(String name, Class<? extends TicketSales> sales, Path data) throws IOException {
-        RestartablePostgres postgres = new RestartablePostgres(data);
+    TicketShop(String name, Class<? extends TicketSales> sales, Path dataDirectory) throws IOException {
+        RestartablePostgres postgres = new RestartablePostgres(dataDirectory);
         // Allocate ports after the database's port, which is not yet bound
         Ports ports = new Ports(postgres.port());
         applications = new Applications(name, postgres::start, settings(sales, ports.next()));

@@ -13,23 +13,23 @@ import org.springframework.jdbc.core.JdbcTemplate;
 class TransferTests {
 
     private static final long OPENING_BALANCE = 1_000;
-    private static final int BOOKINGS_AS_PROGRESS = 100;
+    private static final int BOOKINGS_PER_PHASE = 100;
 
     @Test
     @Timeout(300)
-    void theSumOfAllAccountsStays() throws Exception {
+    void totalBalanceIsPreserved() throws Exception {
         try (Applications bank = new Applications("transfers")) {
             createTables(bank.jdbc);
             bank.start(BankInstance.class, "a", "b", "c");
-            bank.awaitRows("booking", BOOKINGS_AS_PROGRESS, "a", "b", "c");
+            bank.awaitRows("booking", BOOKINGS_PER_PHASE, "a", "b", "c");
             // Only the second account has a later holder, so the guard must check more than the first key
             bank.assertReplacedHolderIsRefused("a", "select count(*) from booking where account = 1");
             bank.kill("b");
-            bank.awaitRows("booking", BOOKINGS_AS_PROGRESS, "a", "c");
+            bank.awaitRows("booking", BOOKINGS_PER_PHASE, "a", "c");
             bank.signal("c", "STOP");
-            bank.awaitRows("booking", BOOKINGS_AS_PROGRESS, "a");
+            bank.awaitRows("booking", BOOKINGS_PER_PHASE, "a");
             bank.signal("c", "CONT");
-            bank.awaitRows("booking", BOOKINGS_AS_PROGRESS, "a", "c");
+            bank.awaitRows("booking", BOOKINGS_PER_PHASE, "a", "c");
             bank.killAll();
 
             checkAccounts(bank);
@@ -37,7 +37,7 @@ class TransferTests {
     }
 
     private static void checkAccounts(Applications bank) {
-        assertThat(bank.number("select sum(balance) from account")).isEqualTo(BankInstance.ACCOUNTS * OPENING_BALANCE);
+        assertThat(bank.queryLong("select sum(balance) from account")).isEqualTo(BankInstance.ACCOUNTS * OPENING_BALANCE);
         assertThat(bank.jdbc.queryForList(
                         "select * from account a where balance <> ? + (select coalesce(sum(amount), 0) from booking where account = a.id)",
                         OPENING_BALANCE))

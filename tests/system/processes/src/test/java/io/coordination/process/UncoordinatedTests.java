@@ -9,15 +9,15 @@ import org.junit.jupiter.api.condition.OS;
 class UncoordinatedTests {
 
     @Test
-    void processesThatEachArbitrateForThemselvesAreFound() {
+    void processesWithLocalStoresAreDetected() {
         try (Cluster cluster =
                 new Cluster("uncoordinated", 1, "--coordination.store=local", "--process.guarded=false")) {
             cluster.await("all expected violations are detected", () -> {
                 cluster.check();
-                String found = cluster.history().violations().toString();
-                return found.contains("two holders with overlapping leases")
-                        && found.contains("not valid for a mutex with increasing tokens")
-                        && found.contains("accepted out of token order");
+                String violations = cluster.history().violations().toString();
+                return violations.contains("two holders with overlapping leases")
+                        && violations.contains("not valid for a mutex with increasing tokens")
+                        && violations.contains("accepted out of token order");
             });
         }
     }

@@ -39,7 +39,7 @@ class ClusterOutageTests {
 
     @Test
     @Timeout(120)
-    void theLeasesOnTheOtherMasterAreStillRenewed(@TempDir Path folder) throws Exception {
+    void leasesOnTheSurvivingMasterAreStillRenewed(@TempDir Path folder) throws Exception {
         List<Integer> ports = List.of(FreePort.find(), FreePort.find());
         List<RedisServer> servers = new ArrayList<>();
         LettuceConnectionFactory factory =
@@ -103,9 +103,9 @@ class ClusterOutageTests {
         return server;
     }
 
-    private static String command(int port, String... words) {
+    private static String command(int port, String... arguments) {
         try (Jedis redis = new Jedis("127.0.0.1", port, 60_000)) {
-            return new String((byte[]) redis.sendCommand(Protocol.Command.CLUSTER, words), StandardCharsets.UTF_8);
+            return new String((byte[]) redis.sendCommand(Protocol.Command.CLUSTER, arguments), StandardCharsets.UTF_8);
         }
     }
 

@@ -21,7 +21,7 @@ class StompJsTests {
     private NodePrograms node;
 
     @BeforeEach
-    void modules() throws Exception {
+    void installModules() throws Exception {
         NodePrograms.node();
         node = new NodePrograms(folder);
         node.addModule("stomp__stompjs", "@stomp/stompjs");
@@ -29,9 +29,9 @@ class StompJsTests {
     }
 
     @Test
-    void itConnectsSubscribesSendsReceivesAndTakesItsLeave() throws Exception {
+    void clientCompletesAFullSession() throws Exception {
         try (TestHub hub = TestHub.trusting()) {
-            List<String> lines = node.run("stomp-js-client.js", hub.door().toString(), "leave");
+            List<String> lines = node.run("stomp-js-client.js", hub.endpoint().toString(), "leave");
             assertThat(lines)
                     .startsWith(
                             "CONNECTED 1.2 10000,0 hub",
@@ -49,16 +49,16 @@ class StompJsTests {
             assertThat(end.next()).isEqualTo(TestEnd.message(1, "echo", "\u00fcber \ud83d\ude00\0 all"));
             assertThat(end.next()).isEqualTo(new Frame.Acknowledged(1));
             assertThat(end.end()).isEqualTo("the other end disconnected");
-            assertThat(end.complaints).isEmpty();
+            assertThat(end.violations).isEmpty();
         }
     }
 
     @Test
-    void itIsToldWhatWasWrong() throws Exception {
+    void clientReceivesTheReasonForAnError() throws Exception {
         try (TestHub hub = TestHub.trusting()) {
-            assertThat(node.run("stomp-js-client.js", hub.door().toString()))
+            assertThat(node.run("stomp-js-client.js", hub.endpoint().toString()))
                     .contains("ERROR Transactions are not supported: cannot process BEGIN." + " / Transactions are not supported: cannot process BEGIN.");
-            assertThat(hub.nextEnd().complaint().cause()).isEqualTo(Cause.MALFORMED);
+            assertThat(hub.nextEnd().nextViolation().cause()).isEqualTo(Cause.MALFORMED);
         }
     }
 }

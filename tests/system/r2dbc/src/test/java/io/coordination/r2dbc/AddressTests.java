@@ -34,11 +34,11 @@ class AddressTests {
     static class Empty {}
 
     @Test
-    void aPoolUrlWithCredentialsAndASchemaIsFollowed() {
+    void poolUrlWithCredentialsAndSchemaIsTranslated() {
         Postgres database = Postgres.create("pooled");
         database.jdbc().execute("create role teller login; create schema books authorization teller");
 
-        takeALock(Bank.at("r2dbc:pool:postgresql://teller:s%40cret@localhost:" + Postgres.port()
+        acquireLock(Bank.at("r2dbc:pool:postgresql://teller:s%40cret@localhost:" + Postgres.port()
                 + "/pooled?schema=books&maxSize=3"));
 
         assertThat(database.jdbc()
@@ -49,17 +49,17 @@ class AddressTests {
     }
 
     @Test
-    void separatePropertiesAndASearchPathAreFollowed() {
+    void separatePropertiesAndSearchPathAreTranslated() {
         Postgres database = Postgres.create("separate");
         database.jdbc().execute("create schema books");
 
-        takeALock(Bank.at(
+        acquireLock(Bank.at(
                 "r2dbc:postgresql://localhost:" + Postgres.port(),
                 "spring.r2dbc.name=separate",
                 "spring.r2dbc.username=postgres",
                 "spring.r2dbc.properties.options=search_path=books, public;work_mem=8MB"));
 
-        assertThat(database.has("books.coordination_lock")).isTrue();
+        assertThat(database.hasTable("books.coordination_lock")).isTrue();
     }
 
     @Test
@@ -74,44 +74,44 @@ class AddressTests {
                         ? method.invoke(type, arguments)
                         : ConnectionFactoryOptions.parse(database.r2dbcUrl()));
 
-        takeALock(withBean(Bank.at(database.r2dbcUrl() + "_missing"), type, details));
+        acquireLock(withBean(Bank.at(database.r2dbcUrl() + "_missing"), type, details));
 
-        assertThat(database.has("coordination_lock")).isTrue();
+        assertThat(database.hasTable("coordination_lock")).isTrue();
     }
 
     @Test
-    void tlsIsVerifiedAsTheUrlDemands(@TempDir Path folder) throws Exception {
+    void tlsIsVerifiedAsTheUrlRequires(@TempDir Path folder) throws Exception {
         Postgres database = Postgres.create("secure");
         Path certificate = ServerCertificate.install(database, folder);
         String secure = database.r2dbcUrl().replace("r2dbc:", "r2dbcs:");
 
-        assertThatThrownBy(() -> takeALock(Bank.at(secure))).isInstanceOf(LockNotAcquiredException.class);
-        assertThat(database.has("coordination_lock")).isFalse();
+        assertThatThrownBy(() -> acquireLock(Bank.at(secure))).isInstanceOf(LockNotAcquiredException.class);
+        assertThat(database.hasTable("coordination_lock")).isFalse();
 
-        takeALock(Bank.at(secure + "?sslRootCert=" + certificate));
+        acquireLock(Bank.at(secure + "?sslRootCert=" + certificate));
     }
 
     @Test
-    void mariaDbIsFound() {
+    void mariaDbUrlIsTranslated() {
         MariaDbDataSource server = MariaDb.start();
         JdbcTemplate jdbc = new JdbcTemplate(server);
         jdbc.execute("create database books");
         int port = URI.create(server.getUrl().substring("jdbc:".length())).getPort();
 
-        takeALock(Bank.at("r2dbc:mariadb://root@localhost:" + port + "/books"));
+        acquireLock(Bank.at("r2dbc:mariadb://root@localhost:" + port + "/books"));
 
         assertThat(jdbc.queryForList("select lock_key from books.coordination_lock", String.class))
                 .contains("a");
     }
 
     @Test
-    void anEmbeddedDatabaseGetsItsTableByDefault() {
-        takeALock(Bank.with("coordination.jdbc.initialize-schema=embedded"));
-        takeALock(Bank.at("r2dbc:h2:mem:///bank", "coordination.jdbc.initialize-schema=embedded"));
+    void embeddedDatabaseGetsItsTableByDefault() {
+        acquireLock(Bank.with("coordination.jdbc.initialize-schema=embedded"));
+        acquireLock(Bank.at("r2dbc:h2:mem:///bank", "coordination.jdbc.initialize-schema=embedded"));
     }
 
     @Test
-    void aMissingTableIsNamedWithItsScriptWhichTheApplicationMayRun() {
+    void missingTableErrorNamesAUsableScript() {
         String url = Postgres.create("scripted").r2dbcUrl();
         String never = "coordination.jdbc.initialize-schema=never";
 
@@ -120,7 +120,7 @@ class AddressTests {
                 .hasMessageContaining("coordination_lock")
                 .hasMessageContaining(".sql");
 
-        takeALock(Bank.at(
+        acquireLock(Bank.at(
                 url,
                 never,
                 "spring.sql.init.mode=always",
@@ -128,7 +128,7 @@ class AddressTests {
     }
 
     @Test
-    void anOptionWithoutTranslationIsRefusedAndTheAdviceWorks() {
+    void untranslatableOptionIsRejectedWithWorkingAdvice() {
         Postgres database = Postgres.create("refused");
         String url = database.r2dbcUrl() + "?sslSni=false";
 
@@ -137,31 +137,31 @@ class AddressTests {
                 .hasMessageContaining("cannot be translated: sslSni. Set spring.datasource.url")
                 .hasMessageNotContaining("secret");
 
-        takeALock(Bank.at(url, "spring.datasource.url=" + database.jdbcUrl(), "spring.datasource.username=postgres"));
-        assertThat(database.has("coordination_lock")).isTrue();
+        acquireLock(Bank.at(url, "spring.datasource.url=" + database.jdbcUrl(), "spring.datasource.username=postgres"));
+        assertThat(database.hasTable("coordination_lock")).isTrue();
     }
 
     @Test
-    void aFactoryOfTheApplicationIsRefusedAndTheAdviceWorks() {
+    void customFactoryIsRejectedWithWorkingAdvice() {
         Postgres database = Postgres.create("custom");
-        ConnectionFactory own = ConnectionFactories.get(database.r2dbcUrl());
-        String[] advice = {"spring.datasource.url=" + database.jdbcUrl(), "spring.datasource.username=postgres"};
+        ConnectionFactory customFactory = ConnectionFactories.get(database.r2dbcUrl());
+        String[] suggestedProperties = {"spring.datasource.url=" + database.jdbcUrl(), "spring.datasource.username=postgres"};
 
-        assertThatThrownBy(withBean(Bank.with(), ConnectionFactory.class, own)::run)
+        assertThatThrownBy(withBean(Bank.with(), ConnectionFactory.class, customFactory)::run)
                 .rootCause()
                 .hasMessageContaining("does not expose its options. Set spring.datasource.url");
         assertThatThrownBy(withBean(
-                        Bank.with(advice).properties("spring.datasource.hikari.schema=books"),
+                        Bank.with(suggestedProperties).properties("spring.datasource.hikari.schema=books"),
                         ConnectionFactory.class,
-                        own)::run)
+                        customFactory)::run)
                 .rootCause()
                 .hasMessageContaining("would ignore spring.datasource.hikari.schema");
 
-        takeALock(withBean(Bank.with(advice), ConnectionFactory.class, own));
+        acquireLock(withBean(Bank.with(suggestedProperties), ConnectionFactory.class, customFactory));
     }
 
     @Test
-    void aMissingDriverIsNamed() {
+    void missingDriverIsReported() {
         new ApplicationContextRunner()
                 .withClassLoader(new FilteredClassLoader(org.postgresql.Driver.class))
                 .withUserConfiguration(Empty.class)
@@ -174,7 +174,7 @@ class AddressTests {
                         .hasMessageContaining("Add the dependency org.postgresql:postgresql."));
     }
 
-    static void takeALock(SpringApplicationBuilder application) {
+    static void acquireLock(SpringApplicationBuilder application) {
         try (ConfigurableApplicationContext bank = application.run()) {
             assertThat(bank.getBean(Accounts.class)
                             .lockedWithoutWait("a", Mono.just("held"))

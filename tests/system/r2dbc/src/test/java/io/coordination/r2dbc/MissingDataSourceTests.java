@@ -28,13 +28,13 @@ class MissingDataSourceTests {
                 JdbcFeatures.ExactlyOnce.class,
                 JdbcFeatures.Durable.class
             })
-    void aFeatureSaysWhichBeansItNeeds(Class<?> feature, CapturedOutput output) {
+    void featureReportsTheBeansItNeeds(Class<?> feature, CapturedOutput output) {
         assertThatException().isThrownBy(Bank.at(URL).sources(feature)::run);
         assertThat(output).contains(ADVICE);
     }
 
     @Test
-    void aDurableTopicSaysWhichBeansItNeeds(CapturedOutput output) {
+    void durableTopicReportsTheBeansItNeeds(CapturedOutput output) {
         assertThatException().isThrownBy(Bank.at(URL, JdbcFeatures.DURABLE_TOPIC)::run);
         assertThat(output).contains(ADVICE);
     }

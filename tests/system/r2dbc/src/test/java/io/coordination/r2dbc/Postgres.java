@@ -46,7 +46,7 @@ record Postgres(String name, JdbcTemplate jdbc) {
         return "jdbc:postgresql://localhost:" + port() + "/" + name;
     }
 
-    void open(String account) {
+    void openAccount(String account) {
         jdbc.update("insert into account (id, balance) values (?, 0)", account);
     }
 
@@ -54,7 +54,7 @@ record Postgres(String name, JdbcTemplate jdbc) {
         return jdbc.queryForObject("select balance from account where id = ?", Long.class, account);
     }
 
-    boolean has(String table) {
+    boolean hasTable(String table) {
         return jdbc.queryForObject("select to_regclass(?) is not null", Boolean.class, table);
     }
 }

@@ -61,19 +61,19 @@ class TransactionTests {
 
     @BeforeEach
     void openAccount() {
-        DATABASE.open(id);
+        DATABASE.openAccount(id);
     }
 
     @AfterEach
-    void nothingRemains() {
+    void awaitCleanState() {
         await().until(this::isFree);
         awaitEndOfTransactions();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"same method", "flux", "inner method", "operator", "operation", "outer", "outer operation"})
-    void aTransactionCommitsOnlyWhileTheLeaseIsHeld(String way) {
-        UnaryOperator<Mono<Void>> run = work -> switch (way) {
+    void transactionCommitsOnlyWhileTheLeaseIsHeld(String variant) {
+        UnaryOperator<Mono<Void>> run = work -> switch (variant) {
             case "same method" -> accounts.lockedTransaction(id, work);
             case "flux" -> accounts.lockedFluxTransaction(id, work).then();
             case "inner method" -> accounts.locked(id, accounts.transaction(work));
@@ -94,7 +94,7 @@ class TransactionTests {
     }
 
     @Test
-    void aLeaseFromCodeIsCheckedIfTheContextHasIt() throws InterruptedException {
+    void programmaticLeaseInTheContextIsChecked() throws InterruptedException {
         try (Lease lease = locks.acquire(resource)) {
             Mono<Void> write = accounts.transaction(accounts.addOne(id).then(loseLease()))
                     .contextWrite(Context.of(Lease.class, lease));
@@ -105,9 +105,9 @@ class TransactionTests {
     }
 
     @Test
-    void transactionsUnderOneLockStayApart() {
+    void transactionsUnderOneLockAreIndependent() {
         String other = id + "-other";
-        DATABASE.open(other);
+        DATABASE.openAccount(other);
         CompletableFuture<Void> hasWritten = new CompletableFuture<>();
         CompletableFuture<Void> hasCommitted = new CompletableFuture<>();
         Mono<Void> failing = accounts.transaction(accounts.addOne(other)
@@ -126,14 +126,14 @@ class TransactionTests {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void anOuterTransactionKeepsTheLockUntilItHasCompleted(boolean isOperation) {
+    void outerTransactionKeepsTheLockUntilCompletion(boolean isOperation) {
         Mono<Long> token = Mono.deferContextual(
                 context -> Mono.just(context.get(Lease.class).token().value()));
         Mono<Long> first = isOperation ? accounts.operation(id, token) : accounts.locked(id, token);
         Mono<Long> later = accounts.newTransaction(accounts.lockedWithoutWait(id, token));
 
-        accounts.transaction(first.flatMap(taken -> Flux.concat(first, later, accounts.lockedWithoutWait(id, token))
-                        .doOnNext(reentered -> assertThat(reentered).isEqualTo(taken))
+        accounts.transaction(first.flatMap(outerToken -> Flux.concat(first, later, accounts.lockedWithoutWait(id, token))
+                        .doOnNext(reentered -> assertThat(reentered).isEqualTo(outerToken))
                         .then(Mono.fromRunnable(
                                 () -> assertThat(locks.status(resource)).isPresent()))))
                 .block();
@@ -143,20 +143,20 @@ class TransactionTests {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void concurrentCallsInOneTransactionRunOneAfterAnother(boolean isOperation) {
+    void concurrentCallsInOneTransactionAreSerialized(boolean isOperation) {
         Mono<Void> add =
                 isOperation ? accounts.operation(id, accounts.addOne(id)) : accounts.locked(id, accounts.addOne(id));
 
-        accounts.transaction(Flux.range(0, 50).flatMap(each -> add).then()).block();
+        accounts.transaction(Flux.range(0, 50).flatMap(index -> add).then()).block();
 
         assertThat(DATABASE.balance(id)).isEqualTo(50);
     }
 
     @Test
-    void aCallFindsTheLockBusyWhileAnotherOfItsTransactionRuns() {
-        CompletableFuture<Void> isInside = new CompletableFuture<>();
-        Mono<Void> holder = accounts.locked(id, signal(isInside).then(Mono.never()));
-        Mono<Void> second = Mono.fromFuture(isInside).then(accounts.lockedWithoutWait(id, Mono.empty()));
+    void lockIsBusyForAConcurrentCallInTheTransaction() {
+        CompletableFuture<Void> hasEntered = new CompletableFuture<>();
+        Mono<Void> holder = accounts.locked(id, signal(hasEntered).then(Mono.never()));
+        Mono<Void> second = Mono.fromFuture(hasEntered).then(accounts.lockedWithoutWait(id, Mono.empty()));
 
         assertThatThrownBy(accounts.transaction(Mono.when(holder, second))::block)
                 .isInstanceOf(LockNotAcquiredException.class);
@@ -164,7 +164,7 @@ class TransactionTests {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aCancellationRollsBackAndReleases(boolean isOuter) {
+    void cancellationRollsBackAndReleasesTheLock(boolean isOuter) {
         CompletableFuture<Void> hasWritten = new CompletableFuture<>();
         Mono<Void> write = accounts.addOne(id).then(signal(hasWritten));
         Mono<Void> call = isOuter
@@ -181,7 +181,7 @@ class TransactionTests {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aCancellationJustBeforeTheCommitRollsBack(boolean isOperation) {
+    void cancellationJustBeforeTheCommitRollsBack(boolean isOperation) {
         CompletableFuture<Void> isCommitting = new CompletableFuture<>();
         CompletableFuture<Void> mayCommit = new CompletableFuture<>();
         Mono<Void> work = TransactionSynchronizationManager.forCurrentTransaction()
@@ -207,7 +207,7 @@ class TransactionTests {
     }
 
     @Test
-    void aCancellationDuringTheCommitKeepsTheLockUntilItsEnd() throws Exception {
+    void cancellationDuringTheCommitKeepsTheLock() throws Exception {
         DATABASE.jdbc().execute("""
                 create function pause() returns trigger language plpgsql as
                     'begin perform pg_advisory_xact_lock(1); return null; end';
@@ -228,7 +228,7 @@ class TransactionTests {
     }
 
     @Test
-    void aTransactionThatOutlivesItsMethodOnPurposeCommits() {
+    void detachedTransactionCommitsAfterItsMethodReturns() {
         CompletableFuture<Void> hasBegun = new CompletableFuture<>();
         CompletableFuture<Void> mayWrite = new CompletableFuture<>();
         Mono<Void> detached = accounts.transaction(
@@ -245,7 +245,7 @@ class TransactionTests {
     }
 
     @Test
-    void theTokenInTheStatementRefusesAFormerHolder() {
+    void tokenInTheStatementRejectsAFormerHolder() {
         accounts.setBalance(id, 5).block();
         DATABASE.jdbc().update("update account set token = ? where id = ?", Long.MAX_VALUE, id);
 

@@ -84,7 +84,7 @@ class TwoInstancesTests {
 
     @BeforeAll
     static void start() {
-        DATABASE.open("interest");
+        DATABASE.openAccount("interest");
         wire = new Wire(FreePort.find(), Postgres.port());
         instances = Stream.of("a", "b")
                 .map(name -> Bank.at(
@@ -109,7 +109,7 @@ class TwoInstancesTests {
     }
 
     @Test
-    void theApplicationGetsNoDataSourceAndNoSecondTransactionManager() {
+    void noDataSourceOrSecondTransactionManagerIsAdded() {
         assertThat(instances.get(0).getBeanNamesForType(DataSource.class)).isEmpty();
         assertThat(instances.get(0).getBeanNamesForType(TransactionManager.class))
                 .hasSize(1);
@@ -117,7 +117,7 @@ class TwoInstancesTests {
 
     @Test
     void twoHundredConcurrentRequestsLoseNoUpdate() {
-        Stream.of("hot", "hot-inside").forEach(DATABASE::open);
+        Stream.of("hot", "hot-inside").forEach(DATABASE::openAccount);
         WebClient client = WebClient.create();
 
         Flux.range(0, 200)
@@ -134,7 +134,7 @@ class TwoInstancesTests {
     }
 
     @Test
-    void aSilentDatabaseBlocksNoEventLoop() {
+    void unresponsiveDatabaseBlocksNoEventLoop() {
         Mono<String> call = instances.get(0).getBean(Accounts.class).locked("silent", Mono.just("done"));
         wire.silence(true, true);
         CompletableFuture<String> result;
@@ -152,11 +152,11 @@ class TwoInstancesTests {
     @Test
     void permitsAreSharedByTheInstances() throws InterruptedException {
         Resource exports = Resource.named("exports");
-        LockOptions two = LockOptions.defaults().withPermits(2);
-        try (Lease first = locks(0).acquire(exports, two);
-                Lease second = locks(1).acquire(exports, two)) {
+        LockOptions twoPermits = LockOptions.defaults().withPermits(2);
+        try (Lease first = locks(0).acquire(exports, twoPermits);
+                Lease second = locks(1).acquire(exports, twoPermits)) {
             assertThat(first.resource()).isNotEqualTo(second.resource());
-            assertThat(locks(0).tryAcquire(exports, two.withWaitAtMost(Duration.ZERO)))
+            assertThat(locks(0).tryAcquire(exports, twoPermits.withWaitAtMost(Duration.ZERO)))
                     .isEmpty();
         }
     }
@@ -164,20 +164,20 @@ class TwoInstancesTests {
     @Test
     void oneInstanceLeads() {
         await().until(() -> instances.stream()
-                        .filter(each -> each.getBean(InstanceCoordinator.class).isLeader("audit"))
+                        .filter(instance -> instance.getBean(InstanceCoordinator.class).isLeader("audit"))
                         .count()
                 == 1);
     }
 
     @Test
-    void jobsRunWithTheirTable() {
+    void jobsRunAndUseTheJobTable() {
         await().until(() -> DATABASE.balance("interest") >= 2);
         assertThat(DATABASE.jdbc().queryForObject("select count(*) from coordination_job", Integer.class))
                 .isPositive();
     }
 
     @Test
-    void theInstancesFindEachOtherAndExchangeMessages() {
+    void instancesDiscoverEachOtherAndExchangeMessages() {
         await().atMost(Duration.ofSeconds(30)).until(() -> {
             instances.get(0).getBean(CrossInstanceSynchronizer.class).publish("news", "rates rise");
             return instances.get(1).getBean(Counter.class).news().contains("rates rise");

@@ -48,9 +48,9 @@ class WithStarterJdbcTests {
     }
 
     @Test
-    void withADataSourceAllFeaturesStartAndBothKindsOfTransactionsWork() throws InterruptedException {
+    void allFeaturesAndTransactionsWorkWithADataSource() throws InterruptedException {
         Postgres database = Postgres.create("mixed");
-        database.open("a");
+        database.openAccount("a");
         try (ConfigurableApplicationContext bank = Bank.at(
                         database.r2dbcUrl(), "bank.jdbc-url=" + database.jdbcUrl(), JdbcFeatures.DURABLE_TOPIC)
                 .sources(
@@ -79,7 +79,7 @@ class WithStarterJdbcTests {
     }
 
     @Test
-    void theStarterAloneAddsNoDataSource() {
+    void starterAloneAddsNoDataSource() {
         try (ConfigurableApplicationContext bank =
                 Bank.at(Postgres.create("alone").r2dbcUrl()).run()) {
             assertThat(bank.getBeanNamesForType(DataSource.class)).isEmpty();
@@ -91,7 +91,7 @@ class WithStarterJdbcTests {
     }
 
     @Test
-    void connectionDetailsOverrideTheUrlOfTheDataSource() {
+    void connectionDetailsOverrideTheDataSourceUrl() {
         Postgres database = Postgres.create("container");
         Class<?> type = AddressTests.bootClass(
                 "autoconfigure.jdbc.JdbcConnectionDetails", "jdbc.autoconfigure.JdbcConnectionDetails");
@@ -103,7 +103,7 @@ class WithStarterJdbcTests {
                         ? method.invoke(type, arguments)
                         : values.get(method.getName()));
 
-        AddressTests.takeALock(AddressTests.withBean(
+        AddressTests.acquireLock(AddressTests.withBean(
                 Bank.at(database.r2dbcUrl(), "spring.datasource.url=" + database.jdbcUrl() + "_missing"),
                 type,
                 details));

@@ -53,7 +53,7 @@ class ActuatorTests {
     private CoordinationEndpoint endpoint;
 
     @Test
-    void everyFieldOfTheReportCanBeRead() throws InterruptedException {
+    void everyReportFieldIsReadable() throws InterruptedException {
         tickets.sell("C-1");
         tickets.purchase("C-1", "ada");
         try (Lease lease = locks.acquire(Resource.of("seat", "C-2"))) {
@@ -74,7 +74,7 @@ class ActuatorTests {
                 report.store(),
                 new CoordinationReport.Totals(
                         totals.held(), totals.waiting(), totals.atRisk(), totals.ended(), totals.lost()),
-                each(
+                mapRows(
                         report.held(),
                         row -> new CoordinationReport.HeldRow(
                                 row.name(),
@@ -86,10 +86,10 @@ class ActuatorTests {
                                 row.heldFor(),
                                 row.remaining(),
                                 row.waiting())),
-                each(
+                mapRows(
                         report.waiting(),
                         row -> new CoordinationReport.WaitingRow(row.name(), row.key(), row.waiting(), row.heldBy())),
-                each(
+                mapRows(
                         report.history(),
                         row -> new CoordinationReport.EndedRow(
                                 row.name(),
@@ -102,15 +102,15 @@ class ActuatorTests {
                 report.peers() == null ? null : copy(report.peers()),
                 copy(report.operations()),
                 copy(report.messages()),
-                each(report.elections(), ActuatorTests::copy),
-                each(
+                mapRows(report.elections(), ActuatorTests::copy),
+                mapRows(
                         report.states(),
                         row -> new StateRow(
                                 row.name(),
                                 row.machine(),
                                 row.state(),
                                 row.version(),
-                                each(
+                                mapRows(
                                         row.history(),
                                         request -> new StateRow.RequestRow(
                                                 request.outcome(),
@@ -122,13 +122,13 @@ class ActuatorTests {
                                                 request.took(),
                                                 request.cause())),
                                 row.diagram())),
-                each(
+                mapRows(
                         report.connections(),
                         row -> new ConnectionRow(
                                 row.process(), row.name(), row.state(), row.version(), row.age(), row.suspected())));
     }
 
-    private static <T> List<T> each(List<T> rows, Function<T, T> copy) {
+    private static <T> List<T> mapRows(List<T> rows, Function<T, T> copy) {
         return rows == null ? null : rows.stream().map(copy).toList();
     }
 
@@ -141,7 +141,7 @@ class ActuatorTests {
                 peers.cluster(),
                 peers.state(),
                 peers.voters(),
-                each(
+                mapRows(
                         peers.members(),
                         row -> new PeerReport.MemberRow(
                                 row.node(),
@@ -167,7 +167,7 @@ class ActuatorTests {
                         totals.rollbacks(),
                         totals.failedRollbacks(),
                         totals.stalls()),
-                each(
+                mapRows(
                         report.current(),
                         row -> new OperationsReport.CurrentRow(
                                 row.id(),
@@ -180,7 +180,7 @@ class ActuatorTests {
                                 row.ran(),
                                 row.waitsFor(),
                                 row.thread())),
-                each(
+                mapRows(
                         report.history(),
                         row -> new OperationsReport.EndedRow(
                                 row.id(),
@@ -192,7 +192,7 @@ class ActuatorTests {
                                 row.waited(),
                                 row.ran(),
                                 row.failure(),
-                                each(
+                                mapRows(
                                         row.rollbacks(),
                                         rollback -> new OperationsReport.RollbackRow(
                                                 rollback.id(),
@@ -203,7 +203,7 @@ class ActuatorTests {
                                                 rollback.failure())),
                                 row.within(),
                                 row.endedAt())),
-                each(
+                mapRows(
                         report.times(),
                         row -> new OperationsReport.TimesRow(
                                 row.name(),
@@ -222,22 +222,22 @@ class ActuatorTests {
                 report.state(),
                 report.clock(),
                 new MessagesReport.Now(now.unhandled(), now.heldBack(), now.bufferedBytes(), now.keptBytes()),
-                each(
+                mapRows(
                         report.members(),
                         row -> new MessagesReport.MemberRow(
                                 row.process(), row.linked(), row.waitedFor(), row.undelivered(), row.unhandled())),
-                each(
+                mapRows(
                         report.subscribers(),
                         row -> new MessagesReport.SubscriberRow(
                                 row.name(), row.topic(), row.waiting(), row.running(), row.attempt())),
-                each(
+                mapRows(
                         report.heldBack(),
                         row -> new MessagesReport.HeldBackRow(row.message(), row.waitsFor(), row.since())),
-                each(
+                mapRows(
                         report.deadLetters(),
                         row -> new MessagesReport.DeadLetterRow(
                                 row.subscriber(), row.topic(), row.message(), row.attempts(), row.failure(), row.at())),
-                each(
+                mapRows(
                         report.skipped(),
                         row -> new MessagesReport.SkippedRow(
                                 row.sender(), row.first(), row.last(), row.handledByOthers(), row.at())));
@@ -260,7 +260,7 @@ class ActuatorTests {
                                 last.decidedBy(),
                                 last.winner(),
                                 last.reason(),
-                                each(
+                                mapRows(
                                         last.candidates(),
                                         candidate -> new ElectionRow.CandidateRow(
                                                 candidate.process(),
@@ -271,7 +271,7 @@ class ActuatorTests {
     }
 
     @Test
-    void aLockIsTakenAwayAndTheHistoriesKnowIt(
+    void historiesRecordRevokedLockAndOperations(
             @Autowired LockReleaseEndpoint release,
             @Autowired LockHistory ended,
             @Autowired OperationHistory operations,
@@ -316,7 +316,7 @@ class ActuatorTests {
     }
 
     @Test
-    void theBeansCanBeMadeByHand(
+    void beansCanBeCreatedManually(
             @Autowired AtomicOperationExecutor executor, @Autowired ApplicationContext application) {
         SystemTimeSource clocks = new SystemTimeSource();
         CoordinationNode node = new CoordinationNode("box-a", "local", "this JVM");
@@ -325,10 +325,10 @@ class ActuatorTests {
         MessagesView messages =
                 new MessagesView(application.getBean(CrossInstanceSynchronizer.class), new MessageHistory(clocks, 10));
         StatesView states = new StatesView(List::of, null);
-        CoordinationEndpoint own =
+        CoordinationEndpoint manualEndpoint =
                 new CoordinationEndpoint(node, locks, new LockHistory(10), null, operations, messages, null, states);
 
-        CoordinationReport report = own.report("seat", null);
+        CoordinationReport report = manualEndpoint.report("seat", null);
 
         assertThat(report.node() + report.store() + report.scope()).isEqualTo(node.id() + node.store() + node.scope());
         Health health = new CoordinationHealthIndicator(node, locks, null, null, operations, messages, null).health();

@@ -40,7 +40,7 @@ class AnnotatedMethodsTests {
     }
 
     @Test
-    void methodsRunAsOperationsAndAreUndone() {
+    void methodsRunAsOperationsAndAreRolledBack() {
         assertThat(tickets.purchase("17", "ada")).isEqualTo("17 of ada");
         assertThat(tickets.print("17")).isEqualTo("17 is printed");
         assertThatIllegalArgumentException().isThrownBy(() -> tickets.purchase("18", "nobody"));
@@ -63,13 +63,13 @@ class AnnotatedMethodsTests {
     }
 
     @Test
-    void changesOfStateAreEvents(@Autowired AtomicStateManager<String, String> door) throws InterruptedException {
+    void stateChangesArePublishedAsEvents(@Autowired AtomicStateManager<String, String> door) throws InterruptedException {
         door.fire("open").orThrow();
         await().until(() -> tickets.log().contains("door, door, is open"));
     }
 
     @Test
-    void wrongAnnotationsStopTheApplication() {
+    void invalidAnnotationFailsStartup() {
         new ApplicationContextRunner()
                 .withUserConfiguration(BoxOffice.class)
                 .withPropertyValues("coordination.store=local", "spring.datasource.generate-unique-name=true")
@@ -86,7 +86,7 @@ class AnnotatedMethodsTests {
     }
 
     @Test
-    void aThreadThatWaitsCanBeInterrupted(@Autowired DistributedLockManager locks) throws InterruptedException {
+    void waitingThreadCanBeInterrupted(@Autowired DistributedLockManager locks) throws InterruptedException {
         Lease held = locks.acquire(Resource.of("seat", "B-1"));
         Thread.currentThread().interrupt();
         try {
@@ -100,7 +100,7 @@ class AnnotatedMethodsTests {
     }
 
     @Test
-    void adviceHasTheOrderThatItHad() {
+    void adviceOrderIsUnchanged() {
         assertThat(WithLock.ORDER).isEqualTo(AtomicOperation.ORDER).isEqualTo(Ordered.LOWEST_PRECEDENCE - 1000);
         assertThat(List.of(WhenBusy.values())).contains(WhenBusy.SKIP);
         assertThat(List.of(OnStoreFailure.values())).contains(OnStoreFailure.PROCEED);

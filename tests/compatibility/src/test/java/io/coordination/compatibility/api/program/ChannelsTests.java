@@ -41,34 +41,34 @@ class ChannelsTests {
     private final Cluster cluster = new Cluster();
 
     @Test
-    void instancesSendEachOtherBodies() {
+    void instancesExchangeMessageBodies() {
         PeerChannel one = cluster.channel(Cluster.ONE);
         PeerChannel two = cluster.channel(Cluster.TWO);
-        List<String> heard = new ArrayList<>();
+        List<String> received = new ArrayList<>();
         List<Resource> woken = new ArrayList<>();
         List<MemberChange> changes = new ArrayList<>();
-        Channel.Receiver receiver = (from, body) -> heard.add(from + ": " + new String(body.bytes(), UTF_8));
+        Channel.Receiver receiver = (from, body) -> received.add(from + ": " + new String(body.bytes(), UTF_8));
         two.receive(NEWS, receiver);
         SharedWakeUps.over(two, Cluster.TWO).subscribe(woken::add);
         SharedWakeUps wakeUps = SharedWakeUps.over(one, Cluster.ONE);
-        Channel.Subscription watching = one.watch(changes::add);
+        Channel.Subscription subscription = one.watch(changes::add);
         one.start();
         two.start();
         cluster.time.advance(Duration.ofSeconds(5));
 
-        assertThat(tell(one, "sold")).isTrue();
+        assertThat(send(one, "sold")).isTrue();
         wakeUps.free(Resource.named("seat"));
         cluster.time.advance(Duration.ofSeconds(1));
-        watching.close();
+        subscription.close();
 
-        assertThat(heard).containsExactly(Cluster.ONE + ": sold");
+        assertThat(received).containsExactly(Cluster.ONE + ": sold");
         assertThat(woken).containsExactly(Resource.named("seat"));
         MemberChange change = changes.get(changes.size() - 1);
         assertThat(change).isEqualTo(new MemberChange(change.before(), change.now()));
         assertThat(change.linked()).isEqualTo(Cluster.TWO);
         assertThat(change.unlinked()).isNull();
         Member member = one.members().stream()
-                .filter(each -> each.node().equals(Cluster.TWO.nodeId()))
+                .filter(candidate -> candidate.node().equals(Cluster.TWO.nodeId()))
                 .findFirst()
                 .orElseThrow();
         assertThat(member)
@@ -97,7 +97,7 @@ class ChannelsTests {
         one.close();
     }
 
-    private static boolean tell(Channel channel, String text) {
+    private static boolean send(Channel channel, String text) {
         channel.receive(NEWS, (from, body) -> {});
         channel.watch(change -> {}).close();
         assertThat(channel.members()).isNotEmpty();
@@ -121,23 +121,23 @@ class ChannelsTests {
                 new Frame.Ping(8),
                 new Frame.Pong(8, 9),
                 new Frame.Refused("late"));
-        Received there = new Received();
-        Received here = new Received();
+        RecordingListener acceptorSide = new RecordingListener();
+        RecordingListener dialerSide = new RecordingListener();
         try (Transport two = cluster.network.transport("two");
                 Transport one = cluster.network.transport("one")) {
-            Transport.Acceptor acceptor = () -> there;
+            Transport.Acceptor acceptor = () -> acceptorSide;
             two.listen(acceptor);
-            one.dial(InMemoryNetwork.address("two"), here);
+            one.dial(InMemoryNetwork.address("two"), dialerSide);
             cluster.time.advance(Duration.ofSeconds(1));
-            here.pipe.write(frames, () -> here.lines.add("written"));
+            dialerSide.pipe.write(frames, () -> dialerSide.lines.add("written"));
             cluster.time.advance(Duration.ofSeconds(1));
-            assertThat(here.pipe.remote()).isEqualTo("two");
-            assertThat(here.pipe.isMutuallyAuthenticated()).isFalse();
-            here.pipe.close();
+            assertThat(dialerSide.pipe.remote()).isEqualTo("two");
+            assertThat(dialerSide.pipe.isMutuallyAuthenticated()).isFalse();
+            dialerSide.pipe.close();
             cluster.time.advance(Duration.ofSeconds(1));
         }
-        assertThat(here.lines).contains("written");
-        assertThat(there.lines)
+        assertThat(dialerSide.lines).contains("written");
+        assertThat(acceptorSide.lines)
                 .startsWith(
                         greeting.toString(),
                         greeting + " proof",
@@ -151,7 +151,7 @@ class ChannelsTests {
     }
 
     /** Records everything that it receives. */
-    private static final class Received implements Pipe.Listener {
+    private static final class RecordingListener implements Pipe.Listener {
 
         private final List<String> lines = new ArrayList<>();
         private Pipe pipe;
@@ -163,7 +163,7 @@ class ChannelsTests {
 
         @Override
         public void received(Frame frame) {
-            lines.add(inWords(frame));
+            lines.add(describe(frame));
         }
 
         @Override
@@ -176,7 +176,7 @@ class ChannelsTests {
             lines.add(reason);
         }
 
-        private static String inWords(Frame frame) {
+        private static String describe(Frame frame) {
             if (frame instanceof Frame.Hello hello) {
                 return hello.greeting().toString();
             } else if (frame instanceof Frame.Welcome welcome) {
@@ -200,7 +200,7 @@ class ChannelsTests {
     }
 
     @Test
-    void bytesAreReadAsTheyWereWritten() throws MalformedMessageException {
+    void wireValuesSurviveRoundTrip() throws MalformedMessageException {
         WireWriter writer = new WireWriter();
         writer.octet(1);
         writer.fixed(2);
@@ -249,7 +249,7 @@ class ChannelsTests {
     }
 
     @Test
-    void aTransportOfTheApplicationSaysWhyItFails() {
+    void customTransportCanReportFailures() {
         assertThatExceptionOfType(LinkException.class)
                 .isThrownBy(() -> {
                     throw new LinkException("The port is in use.", new MalformedMessageException("no greeting"));

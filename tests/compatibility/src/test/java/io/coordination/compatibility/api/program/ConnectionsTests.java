@@ -50,11 +50,11 @@ class ConnectionsTests {
 
     @Test
     void allInstancesSeeAllConnections() throws InterruptedException {
-        List<String> news = new ArrayList<>();
+        List<String> updates = new ArrayList<>();
         ConnectionStateSynchronizer one = start(Cluster.ONE);
         ConnectionStateSynchronizer two = start(Cluster.TWO);
         cluster.time.advance(Duration.ofSeconds(10));
-        ConnectionStateSynchronizer.Subscription subscription = two.watch(status -> news.add(inWords(status)));
+        ConnectionStateSynchronizer.Subscription subscription = two.watch(status -> updates.add(describe(status)));
 
         AtomicStateManager<ConnectionState, Void> bank = one.register("bank");
         one.register("printer", ConnectionState.definition("printer")).transitionTo(ConnectionState.CONNECTING);
@@ -63,7 +63,7 @@ class ConnectionsTests {
         cluster.time.advance(Duration.ofSeconds(1));
         subscription.close();
 
-        assertThat(news).contains("one bank connected");
+        assertThat(updates).contains("one bank connected");
         assertThat(two.connections())
                 .extracting(ConnectionStatus::name)
                 .contains("bank", "printer", ConnectionStateSynchronizer.INSTANCES);
@@ -81,7 +81,7 @@ class ConnectionsTests {
         managers.close();
     }
 
-    private static String inWords(ConnectionStatus status) {
+    private static String describe(ConnectionStatus status) {
         String state = switch (status.state()) {
             case CONNECTED -> "connected";
             case CONNECTING, RECONNECTING -> "connecting";

@@ -44,7 +44,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 class DatabasesTests {
 
     private static final Resource SEAT = Resource.of("seat", "A-12");
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final EmbeddedDatabase database = new EmbeddedDatabaseBuilder()
             .setType(EmbeddedDatabaseType.H2)
@@ -63,11 +63,11 @@ class DatabasesTests {
     void locksAreRowsAndWritesAreFenced() throws Exception {
         SystemTimeSource clocks = new SystemTimeSource();
         LockTable table = new LockTable(LockTable.DEFAULT_NAME);
-        JdbcLeaseStore rows = new JdbcLeaseStore(database, new LockTable(table.name()), PATIENCE, null);
+        JdbcLeaseStore rows = new JdbcLeaseStore(database, new LockTable(table.name()), TIMEOUT, null);
         JdbcFencingGuard guard = new JdbcFencingGuard(database);
         rows.check();
         try (SystemScheduler timer = new SystemScheduler(clocks);
-                ThreadedLeaseStore store = new ThreadedLeaseStore(rows, "rows", PATIENCE, clocks, timer);
+                ThreadedLeaseStore store = new ThreadedLeaseStore(rows, "rows", TIMEOUT, clocks, timer);
                 DistributedLockManager locks =
                         new LockManagerBuilder().store(store).build();
                 Lease lease = locks.acquire(SEAT)) {
@@ -83,7 +83,7 @@ class DatabasesTests {
     }
 
     @Test
-    void aMessageIsHandledOnce() throws Exception {
+    void messageIsHandledOnce() throws Exception {
         MessageId message = new MessageId(new ProcessId("box-b", 1), 1);
         List<String> handled = new ArrayList<>();
         JdbcInbox inbox = new JdbcInbox(database, transactions, "box-a");
@@ -111,22 +111,22 @@ class DatabasesTests {
     }
 
     @Test
-    void theStatesOfAnApplicationCanHaveATableOfTheirOwn() {
+    void statesCanUseCustomTable() {
         StateTable table = new StateTable(StateTable.DEFAULT_NAME);
         assertThat(new JdbcStateStore(database, new StateTable(table.name())).load("order", "17"))
                 .isNull();
     }
 
     /** Checks only the signature, because the constructor requires a PostgreSQL server. */
-    private interface Listening {
-        PostgresWakeUps to(DataSource database, ProcessId self, Duration patience);
+    private interface WakeUpsFactory {
+        PostgresWakeUps create(DataSource database, ProcessId self, Duration timeout);
     }
 
     @Test
-    void wakeUpsOfPostgresHaveTheirSignature() {
-        Listening listening = PostgresWakeUps::new;
+    void postgresWakeUpsSignatureIsUnchanged() {
+        WakeUpsFactory factory = PostgresWakeUps::new;
         Function<PostgresWakeUps, SharedWakeUps> wakeUps = PostgresWakeUps::wakeUps;
-        assertThat(listening).isNotNull();
+        assertThat(factory).isNotNull();
         assertThat(wakeUps).isNotNull();
     }
 }

@@ -52,7 +52,7 @@ class ElectionsTests {
                 .channel(channel)
                 .clock(VectorClock::empty)
                 .load(() -> 0)
-                .observer(new Journal())
+                .observer(new RecordingObserver())
                 .callbacks(cluster.workers)
                 .timeSource(cluster.time)
                 .scheduler(cluster.time)
@@ -60,7 +60,7 @@ class ElectionsTests {
     }
 
     @Test
-    void theInstanceWithTheHighestPriorityLeadsAndHandsOver() throws Exception {
+    void highestPriorityInstanceLeadsAndHandsOver() throws Exception {
         InstanceCoordinator.Subscription subscription = two.watch(new LeadershipListener() {
             @Override
             public void elected(Leadership leadership) {
@@ -81,7 +81,7 @@ class ElectionsTests {
         two.start();
         oneChannel.start();
         twoChannel.start();
-        pass();
+        advanceTime();
 
         assertThat(two.isLeader(EXPIRY)).isTrue();
         LeaderBody<String, RuntimeException> expire = leadership -> {
@@ -91,22 +91,22 @@ class ElectionsTests {
         assertThat(two.callAsLeader(EXPIRY, expire)).isEqualTo("expiry true");
         assertThatExceptionOfType(NotLeaderException.class)
                 .isThrownBy(() -> one.callAsLeader(EXPIRY, expire))
-                .satisfies(elsewhere -> assertThat(elsewhere.group()).isEqualTo(EXPIRY));
+                .satisfies(notLeader -> assertThat(notLeader.group()).isEqualTo(EXPIRY));
         Leadership leadership = two.leadership(EXPIRY).orElseThrow();
         Leader leader = two.status(EXPIRY).leader();
         assertThat(leader).isEqualTo(new Leader(Cluster.TWO, leadership.term()));
         assertThat(leader.process() + " " + leader.term()).isEqualTo(Cluster.TWO + " " + leadership.term());
-        copiesAreEqual(two.groups().get(0));
+        assertCopyIsEqual(two.groups().get(0));
 
         two.handOver(EXPIRY, Cluster.ONE.nodeId());
-        pass();
+        advanceTime();
         assertThat(one.isLeader(EXPIRY)).isTrue();
         one.stepDown(EXPIRY);
-        pass();
+        advanceTime();
         subscription.close();
         one.shutDown();
         two.shutDown();
-        pass();
+        advanceTime();
         one.close();
         two.close();
 
@@ -119,13 +119,13 @@ class ElectionsTests {
                         "two won: its priority 2 is the highest; the next is 1");
     }
 
-    private void pass() {
+    private void advanceTime() {
         for (int i = 0; i < 10; i++) {
             cluster.time.advance(Duration.ofSeconds(1));
         }
     }
 
-    private static void copiesAreEqual(GroupStatus status) {
+    private static void assertCopyIsEqual(GroupStatus status) {
         assertThat(status)
                 .isEqualTo(new GroupStatus(
                         status.group(),
@@ -142,17 +142,17 @@ class ElectionsTests {
                         last.winner(),
                         last.candidates().stream()
                                 .limit(ElectionResult.MOST_CANDIDATES)
-                                .map(each -> new Candidate(
-                                        each.process(),
-                                        each.priority(),
-                                        each.knowledge(),
-                                        each.startedAt(),
-                                        each.load()))
+                                .map(candidate -> new Candidate(
+                                        candidate.process(),
+                                        candidate.priority(),
+                                        candidate.knowledge(),
+                                        candidate.startedAt(),
+                                        candidate.load()))
                                 .toList()));
     }
 
     @Test
-    void settingsAreWhatTheyWere() {
+    void settingsAreUnchanged() {
         assertThat(GroupSettings.defaults())
                 .isEqualTo(new GroupSettings(
                         0,
@@ -199,10 +199,10 @@ class ElectionsTests {
                         ElectionOutcome.LOCK_LOST);
     }
 
-    private final class Journal implements ElectionObserver {
+    private final class RecordingObserver implements ElectionObserver {
 
         @Override
-        public void phase(String group, Phase before, Phase now, String why) {
+        public void phase(String group, Phase before, Phase now, String reason) {
             log.add(before + " to " + now);
         }
 

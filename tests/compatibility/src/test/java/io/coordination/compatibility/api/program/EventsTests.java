@@ -69,7 +69,7 @@ class EventsTests {
     }
 
     @Test
-    void listenersAreTold() {
+    void listenersReceiveEvents() {
         Leadership none = null;
         try (GenericApplicationContext application = new AnnotationConfigApplicationContext(Alarms.class)) {
             application.publishEvent(

@@ -49,7 +49,7 @@ class LeaseStoresTests {
 
     private static final Resource SEAT = Resource.of("seat", "A-12");
     private static final ProcessId SELF = new ProcessId("box", 1);
-    private static final LockOptions BRIEF =
+    private static final LockOptions NO_WAIT =
             LockOptions.defaults().withLease(Duration.ofSeconds(20)).withWaitAtMost(Duration.ZERO);
 
     private final VirtualTime time = new VirtualTime();
@@ -62,24 +62,24 @@ class LeaseStoresTests {
 
         @Override
         public synchronized AcquireAnswer acquire(LeaseRequest request) {
-            LeaseRequest holding = leases.putIfAbsent(request.resource(), request);
-            return holding == null
+            LeaseRequest existing = leases.putIfAbsent(request.resource(), request);
+            return existing == null
                     ? new AcquireAnswer.Granted(++base, request.sentAt(), false)
                     : new AcquireAnswer.Busy(
-                            holding.lease(), holding.holder().process().toString());
+                            existing.lease(), existing.holder().process().toString());
         }
 
         @Override
         public synchronized RenewAnswer renew(LeaseRequest request) {
-            LeaseRequest holding = leases.get(request.resource());
-            return holding != null && holding.ticket().equals(request.ticket())
+            LeaseRequest existing = leases.get(request.resource());
+            return existing != null && existing.ticket().equals(request.ticket())
                     ? new RenewAnswer.Renewed(request.sentAt(), false)
                     : new RenewAnswer.NotHeld();
         }
 
         @Override
         public synchronized void release(Resource resource, Ticket ticket) {
-            leases.values().removeIf(holding -> holding.ticket().equals(ticket));
+            leases.values().removeIf(existing -> existing.ticket().equals(ticket));
         }
     }
 
@@ -107,7 +107,7 @@ class LeaseStoresTests {
         }
     }
 
-    private static final class Journal implements LockObserver {
+    private static final class RecordingObserver implements LockObserver {
 
         private final List<String> lines = new CopyOnWriteArrayList<>();
 
@@ -152,9 +152,9 @@ class LeaseStoresTests {
     }
 
     @Test
-    void aManagerUsesAStoreOfTheApplication() throws Exception {
+    void managerUsesCustomStore() throws Exception {
         SystemTimeSource clocks = new SystemTimeSource();
-        Journal journal = new Journal();
+        RecordingObserver observer = new RecordingObserver();
         try (SystemScheduler timer = new SystemScheduler(clocks);
                 ThreadedLeaseStore store =
                         new ThreadedLeaseStore(new MapStore(), "map", Duration.ofSeconds(10), clocks, timer);
@@ -166,24 +166,24 @@ class LeaseStoresTests {
                         .timeSource(clocks)
                         .scheduler(timer)
                         .executor(Runnable::run)
-                        .observer(journal)
+                        .observer(observer)
                         .defaultOptions(LockOptions.defaults())
-                        .namedOptions(Map.of("seat", BRIEF))
+                        .namedOptions(Map.of("seat", NO_WAIT))
                         .maximumWaiting(10)
                         .maximumResources(10)
                         .build()) {
             Lease lease = locks.acquire(SEAT);
             assertThat(lease.holder().process()).isEqualTo(SELF);
-            assertThat(locks.tryAcquire(SEAT, BRIEF)).isEmpty();
+            assertThat(locks.tryAcquire(SEAT, NO_WAIT)).isEmpty();
             lease.close();
             assertThat(store.problem()).isNull();
         }
         await().untilAsserted(() ->
-                assertThat(journal.lines).contains("acquired seat", "not acquired seat: BUSY", "ended seat"));
+                assertThat(observer.lines).contains("acquired seat", "not acquired seat: BUSY", "ended seat"));
     }
 
     @Test
-    void everyAnswerOfAStoreHasAType() {
+    void everyStoreAnswerHasAType() {
         LocalLeaseStore store = new LocalLeaseStore(time);
         Moment now = time.now();
         Holder holder = new Holder(SELF, "main");
@@ -191,30 +191,30 @@ class LeaseStoresTests {
         Ticket second = new Ticket(first.micros() + 1, first.owner());
         assertThat(first.compareTo(second)).isNegative();
         List<String> answers = new ArrayList<>();
-        Consumer<AcquireAnswer> acquired = answer -> answers.add(inWords(answer));
+        Consumer<AcquireAnswer> acquired = answer -> answers.add(describe(answer));
 
         store.acquire(new LeaseRequest(SEAT, first, Duration.ofSeconds(1), holder, now), acquired);
         store.acquire(new LeaseRequest(SEAT, second, Duration.ofSeconds(1), holder, now), acquired);
         store.renew(
                 new LeaseRequest(SEAT, first, Duration.ofSeconds(1), holder, now),
-                answer -> answers.add(inWords(answer)));
+                answer -> answers.add(describe(answer)));
         store.renew(
                 new LeaseRequest(SEAT, second, Duration.ofSeconds(1), holder, now),
-                answer -> answers.add(inWords(answer)));
-        store.release(SEAT, first, answer -> answers.add(inWords(answer)));
+                answer -> answers.add(describe(answer)));
+        store.release(SEAT, first, answer -> answers.add(describe(answer)));
         acquired.accept(new AcquireAnswer.TakenAway());
         acquired.accept(new AcquireAnswer.Unknown(new IllegalStateException("late")));
 
         assertThat(answers)
                 .containsExactly("granted", "busy", "renewed", "not held", "released", "taken away", "unknown: late");
         assertThat(store.size()).isOne();
-        assertThat(inWords(new RenewAnswer.Unknown(new IllegalStateException("late"))))
+        assertThat(describe(new RenewAnswer.Unknown(new IllegalStateException("late"))))
                 .isEqualTo("unknown: late");
-        assertThat(inWords(new ReleaseAnswer.Unknown(new IllegalStateException("late"))))
+        assertThat(describe(new ReleaseAnswer.Unknown(new IllegalStateException("late"))))
                 .isEqualTo("unknown: late");
     }
 
-    private static String inWords(AcquireAnswer answer) {
+    private static String describe(AcquireAnswer answer) {
         if (answer instanceof AcquireAnswer.Granted granted) {
             assertThat(granted)
                     .isEqualTo(new AcquireAnswer.Granted(
@@ -230,7 +230,7 @@ class LeaseStoresTests {
                 : "taken away";
     }
 
-    private static String inWords(RenewAnswer answer) {
+    private static String describe(RenewAnswer answer) {
         if (answer instanceof RenewAnswer.Renewed renewed) {
             assertThat(renewed).isEqualTo(new RenewAnswer.Renewed(renewed.countsFrom(), renewed.othersMayWait()));
             return "renewed";
@@ -240,7 +240,7 @@ class LeaseStoresTests {
                 : "not held";
     }
 
-    private static String inWords(ReleaseAnswer answer) {
+    private static String describe(ReleaseAnswer answer) {
         return answer.equals(new ReleaseAnswer.Released())
                 ? "released"
                 : "unknown: " + ((ReleaseAnswer.Unknown) answer).cause().getMessage();
@@ -248,17 +248,17 @@ class LeaseStoresTests {
 
     @Test
     void wakeUpsTravelAsText() {
-        List<String> carried = new ArrayList<>();
-        SharedWakeUps wakeUps = new SharedWakeUps(SELF, carried::add);
+        List<String> sent = new ArrayList<>();
+        SharedWakeUps wakeUps = new SharedWakeUps(SELF, sent::add);
         List<Resource> woken = new ArrayList<>();
         WakeUps.Subscription subscription = wakeUps.subscribe(woken::add);
 
         wakeUps.free(SEAT);
         wakeUps.wanted(SEAT, SELF.toString());
-        carried.forEach(wakeUps::received);
+        sent.forEach(wakeUps::received);
         subscription.close();
 
-        assertThat(carried)
+        assertThat(sent)
                 .containsExactly(
                         SharedWakeUps.text(SharedWakeUps.EVERYBODY, SEAT), SharedWakeUps.text(SELF.toString(), SEAT));
         assertThat(woken).containsExactly(SEAT, SEAT);
@@ -266,7 +266,7 @@ class LeaseStoresTests {
     }
 
     @Test
-    void aFenceRefusesWhatAFormerHolderWrites() {
+    void fenceRejectsWritesOfFormerHolder() {
         CompletableFuture<FencingToken> highest = new CompletableFuture<>();
         Fence fence = (resource, token) -> highest.complete(token);
         fence.shutOut(SEAT, new FencingToken(7));
@@ -281,7 +281,7 @@ class LeaseStoresTests {
     }
 
     @Test
-    void theNodeIdNamesTheHolder() throws InterruptedException {
+    void nodeIdIdentifiesHolder() throws InterruptedException {
         try (DistributedLockManager locks =
                         new LockManagerBuilder().nodeId("box-a").build();
                 Lease lease = locks.acquire(SEAT)) {

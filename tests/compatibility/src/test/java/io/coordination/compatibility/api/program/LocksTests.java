@@ -41,7 +41,7 @@ class LocksTests {
     }
 
     @Test
-    void aLeaseKeepsOthersOut() throws InterruptedException {
+    void leaseExcludesOtherCallers() throws InterruptedException {
         try (Lease lease = locks.acquire(SEAT)) {
             lease.ensureHeld();
             assertThat(lease.resource()).isEqualTo(SEAT);
@@ -59,16 +59,16 @@ class LocksTests {
     }
 
     @Test
-    void aBodyRunsUnderTheLockAndMayTakeItAgain() throws Exception {
+    void bodyRunsUnderLockAndCanReenter() throws Exception {
         List<FencingToken> tokens = new ArrayList<>();
-        LockedRun<RuntimeException> note = lease -> tokens.add(lease.token());
-        LockedBody<FencingToken, RuntimeException> ask = lease -> {
+        LockedRun<RuntimeException> recordToken = lease -> tokens.add(lease.token());
+        LockedBody<FencingToken, RuntimeException> readToken = lease -> {
             locks.ensureHeld();
             return locks.current().orElseThrow().token();
         };
-        locks.run(SEAT, note);
-        locks.run(SEAT, ONCE, note);
-        tokens.add(locks.call(SEAT, ONCE, ask));
+        locks.run(SEAT, recordToken);
+        locks.run(SEAT, ONCE, recordToken);
+        tokens.add(locks.call(SEAT, ONCE, readToken));
         tokens.add(locks.callAsync(SEAT, ONCE, lease -> CompletableFuture.completedFuture(lease.token()))
                 .join());
         assertThat(tokens).isSorted().doesNotHaveDuplicates();
@@ -88,14 +88,14 @@ class LocksTests {
     }
 
     @Test
-    void aLeaseThatIsTakenAwayIsReported() throws InterruptedException {
+    void revokedLeaseIsReported() throws InterruptedException {
         Lease lease = locks.acquire(SEAT);
-        CompletableFuture<LeaseLoss> told = new CompletableFuture<>();
-        lease.onLost(told::complete);
+        CompletableFuture<LeaseLoss> notified = new CompletableFuture<>();
+        lease.onLost(notified::complete);
 
         LeaseLoss loss = locks.revoke(SEAT).orElseThrow();
 
-        assertThat(told.join()).isEqualTo(loss);
+        assertThat(notified.join()).isEqualTo(loss);
         assertThat(loss).isEqualTo(new LeaseLoss(loss.resource(), loss.token(), loss.holder(), loss.reason()));
         assertThat(loss.reason()).isEqualTo(LeaseLoss.Reason.REVOKED);
         assertThat(lease.state()).isEqualTo(LeaseState.LOST);
@@ -109,7 +109,7 @@ class LocksTests {
     }
 
     @Test
-    void whatIsHeldIsListed() throws InterruptedException {
+    void heldLocksAreListed() throws InterruptedException {
         Lease lease = locks.acquire(SEAT);
 
         LockStatus status = locks.locks().get(0);
@@ -129,7 +129,7 @@ class LocksTests {
     }
 
     @Test
-    void afterTheEndNothingIsAcquired() throws InterruptedException {
+    void acquireFailsAfterShutdown() throws InterruptedException {
         locks.shutDown().join();
         try {
             locks.acquire(SEAT);
@@ -144,7 +144,7 @@ class LocksTests {
     }
 
     @Test
-    void optionsAreWhatTheyWere() {
+    void optionsAreUnchanged() {
         assertThat(locks.optionsFor(SEAT))
                 .isEqualTo(LockOptions.defaults())
                 .isEqualTo(new LockOptions(
@@ -187,7 +187,7 @@ class LocksTests {
     }
 
     @Test
-    void namesHaveTheLengthThatTheyHad() {
+    void nameLengthLimitIsUnchanged() {
         Resource longest = Resource.named("x".repeat(Resource.LONGEST));
         assertThat(longest).isEqualTo(new Resource(longest.name(), longest.key()));
         assertThat(List.of(LeaseState.values())).contains(LeaseState.AT_RISK);

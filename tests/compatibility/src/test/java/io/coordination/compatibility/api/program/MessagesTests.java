@@ -41,11 +41,11 @@ import org.junit.jupiter.api.Test;
 class MessagesTests {
 
     private static final Duration SECOND = Duration.ofSeconds(1);
-    private static final PublishOptions AT_ONCE = PublishOptions.defaults().withWaitAtMost(Duration.ZERO);
+    private static final PublishOptions NO_WAIT = PublishOptions.defaults().withWaitAtMost(Duration.ZERO);
 
     private final Cluster cluster = new Cluster();
     private final List<DeadLetter> deadLetters = new ArrayList<>();
-    private final Journal journal = new Journal();
+    private final RecordingObserver observer = new RecordingObserver();
     private final PeerChannel oneChannel = cluster.channel(Cluster.ONE);
     private final PeerChannel twoChannel = cluster.channel(Cluster.TWO);
     private final CrossInstanceSynchronizer one = messages(Cluster.ONE, oneChannel);
@@ -53,10 +53,10 @@ class MessagesTests {
 
     private CrossInstanceSynchronizer messages(ProcessId self, PeerChannel channel) {
         DeadLetters letters = deadLetters::add;
-        return new SynchronizerBuilder(self, new Texts())
+        return new SynchronizerBuilder(self, new TextCodec())
                 .channel(channel)
                 .settings(MessageSettings.defaults())
-                .observer(journal)
+                .observer(observer)
                 .deadLetters(letters)
                 .workers(cluster.workers)
                 .timeSource(cluster.time)
@@ -81,7 +81,7 @@ class MessagesTests {
         twoChannel.close();
     }
 
-    private static final class Texts implements PayloadCodec {
+    private static final class TextCodec implements PayloadCodec {
 
         @Override
         public byte[] write(Object value) {
@@ -117,7 +117,7 @@ class MessagesTests {
         }
     }
 
-    private static final class SeenOnce implements Inbox {
+    private static final class InMemoryInbox implements Inbox {
 
         private final Set<MessageId> seen = new HashSet<>();
 
@@ -137,15 +137,15 @@ class MessagesTests {
     }
 
     @Test
-    void whatOneInstancePublishesAllHandle() {
+    void publishedMessagesAreHandledByOtherInstances() {
         Board board = new Board();
         CrossInstanceSynchronizer.Subscription subscription = two.subscribe(Subscriber.of("seats", String.class, board)
                 .withName("board")
-                .withOptions(SubscriberOptions.defaults().withInbox(new SeenOnce()))
+                .withOptions(SubscriberOptions.defaults().withInbox(new InMemoryInbox()))
                 .withTransfer(String.class, board));
         start();
 
-        CompletionStage<MessageId> handled = one.publish("seats", "A-12", AT_ONCE.withGuarantee(Guarantee.HANDLED));
+        CompletionStage<MessageId> handled = one.publish("seats", "A-12", NO_WAIT.withGuarantee(Guarantee.HANDLED));
         CompletionStage<MessageId> accepted = one.publish("seats", "A-13");
         cluster.time.advance(SECOND);
 
@@ -163,12 +163,12 @@ class MessagesTests {
                         first.attempt(),
                         first.toPrevious()));
         assertThat(first.order(board.messages.get(1))).isEqualTo(ClockOrder.BEFORE);
-        assertThat(journal.lines).contains("joined", "published seats", "handled board");
-        copiesAreEqual(two.status());
+        assertThat(observer.lines).contains("joined", "published seats", "handled board");
+        assertCopyIsEqual(two.status());
         subscription.close();
     }
 
-    private static void copiesAreEqual(MessagesStatus status) {
+    private static void assertCopyIsEqual(MessagesStatus status) {
         assertThat(status.state()).isEqualTo(MessagesStatus.State.JOINED);
         assertThat(status.longestHeldBack()).isNull();
         assertThat(new MessagesStatus(
@@ -184,8 +184,8 @@ class MessagesTests {
                                         member.unhandled()))
                                 .toList(),
                         status.subscribers().stream()
-                                .map(each -> new MessagesStatus.SubscriberProgress(
-                                        each.name(), each.topic(), each.waiting(), each.running(), each.attempt()))
+                                .map(progress -> new MessagesStatus.SubscriberProgress(
+                                        progress.name(), progress.topic(), progress.waiting(), progress.running(), progress.attempt()))
                                 .toList(),
                         status.heldBack().stream()
                                 .limit(MessagesStatus.MOST_HELD_BACK)
@@ -199,13 +199,13 @@ class MessagesTests {
     }
 
     @Test
-    void whatCannotBeHandledIsADeadLetter() {
+    void unhandledMessageBecomesDeadLetter() {
         two.subscribe(Subscriber.of("seats", String.class, message -> {
                     throw new IllegalStateException("no such seat");
                 })
                 .withOptions(SubscriberOptions.defaults().withAttempts(1)));
         start();
-        one.publish("seats", "Z-99", AT_ONCE);
+        one.publish("seats", "Z-99", NO_WAIT);
         cluster.time.advance(SECOND);
 
         DeadLetter letter = deadLetters.get(0);
@@ -220,21 +220,21 @@ class MessagesTests {
         assertThat(letter.cause()).hasMessage("no such seat");
         assertThat(letter.id().sender()).isEqualTo(Cluster.ONE);
         assertThat(letter.attempts()).isOne();
-        assertThat(journal.lines).contains("dead letter of seats");
+        assertThat(observer.lines).contains("dead letter of seats");
     }
 
     @Test
-    void aPublisherIsToldWhatWentWrong() {
+    void publisherIsNotifiedOfFailures() {
         assertThatExceptionOfType(MessageRefusedException.class)
-                .isThrownBy(() -> one.publish("seats", "early", AT_ONCE))
+                .isThrownBy(() -> one.publish("seats", "early", NO_WAIT))
                 .satisfies(early -> assertThat(early.reason()).isEqualTo(MessageRefusedException.Reason.NOT_JOINED));
         two.subscribe(Subscriber.of("seats", String.class, message -> {
             throw new IllegalStateException("not yet");
         }));
         start();
-        PublishOptions brief = AT_ONCE.withGuarantee(Guarantee.HANDLED).withConfirmWithin(Duration.ofMillis(10));
+        PublishOptions shortConfirmation = NO_WAIT.withGuarantee(Guarantee.HANDLED).withConfirmWithin(Duration.ofMillis(10));
 
-        var unconfirmed = one.publish("seats", "A-12", brief).toCompletableFuture();
+        var unconfirmed = one.publish("seats", "A-12", shortConfirmation).toCompletableFuture();
         cluster.time.advance(SECOND);
 
         assertThatExceptionOfType(CompletionException.class)
@@ -246,7 +246,7 @@ class MessagesTests {
     }
 
     @Test
-    void optionsAreWhatTheyWere() {
+    void optionsAreUnchanged() {
         assertThat(MessageSettings.defaults())
                 .isEqualTo(new MessageSettings(1_024, 16 << 20, 16 << 20, Duration.ofSeconds(30)));
         MessageSettings settings = MessageSettings.defaults()
@@ -307,7 +307,7 @@ class MessagesTests {
     }
 
     /** Records the message events. */
-    private static final class Journal implements MessageObserver {
+    private static final class RecordingObserver implements MessageObserver {
 
         private final List<String> lines = new ArrayList<>();
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class NetworksTests {
 
     @Test
-    void aWireIsCutAndHealed() throws IOException {
+    void wireCanBeCutAndHealed() throws IOException {
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 Wire wire = new Wire(0, server.getLocalPort())) {
             wire.cut();
@@ -49,7 +49,7 @@ class NetworksTests {
     }
 
     @Test
-    void anInstanceIsUnplugged() {
+    void instanceCanBeUnplugged() {
         Cluster cluster = new Cluster();
         PeerChannel one = cluster.channel(Cluster.ONE);
         PeerChannel two = cluster.channel(Cluster.TWO);
@@ -64,15 +64,15 @@ class NetworksTests {
     }
 
     @Test
-    void aSimulationIsDecidedByItsSeed() {
+    void simulationIsDeterminedBySeed() {
         PeerSimulation simulation = new PeerSimulation(1, true);
         try {
             simulation.run();
         } catch (SimulationViolation violation) {
             throw new AssertionError(simulation.trace(), violation);
         }
-        PeerSimulation again = new PeerSimulation(1, false);
-        again.run();
-        assertThat(simulation.counts()).containsKey("messages").isEqualTo(again.counts());
+        PeerSimulation repeated = new PeerSimulation(1, false);
+        repeated.run();
+        assertThat(simulation.counts()).containsKey("messages").isEqualTo(repeated.counts());
     }
 }

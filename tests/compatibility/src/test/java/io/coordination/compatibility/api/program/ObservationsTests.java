@@ -55,35 +55,35 @@ class ObservationsTests {
     private final MeterRegistry meters = new SimpleMeterRegistry();
 
     @Test
-    void everythingHasMeters(
+    void allFeaturesHaveMeters(
             @Autowired InstanceCoordinator coordinator,
             @Autowired CrossInstanceSynchronizer messages,
             @Autowired AtomicOperationExecutor operations)
             throws InterruptedException {
-        LockMeters ofLocks = new LockMeters();
-        LockNameListener names = ofLocks;
+        LockMeters lockMeters = new LockMeters();
+        LockNameListener names = lockMeters;
         names.lockNamed("seat");
-        ofLocks.bindTo(meters);
+        lockMeters.bindTo(meters);
         try (DistributedLockManager locks =
-                new LockManagerBuilder().observer(ofLocks).build()) {
+                new LockManagerBuilder().observer(lockMeters).build()) {
             locks.acquire(Resource.named("seat")).close();
         }
-        ElectionMeters ofElections = new ElectionMeters();
-        ofElections.bindTo(meters, coordinator);
-        ofElections.ended("expiry", ElectionOutcome.ELECTED, Duration.ofSeconds(1));
+        ElectionMeters electionMeters = new ElectionMeters();
+        electionMeters.bindTo(meters, coordinator);
+        electionMeters.ended("expiry", ElectionOutcome.ELECTED, Duration.ofSeconds(1));
         new MessageGauges(messages, List.of()).bindTo(meters);
         new MessageMeters().bindTo(meters);
         new OperationGauges("purchases", operations).bindTo(meters);
         new OperationMeters("purchases").bindTo(meters);
-        StateMeters ofStates = new StateMeters(() -> ObservationRegistry.NOOP);
-        ofStates.bindTo(meters);
-        try (StateManagers states = StateManagers.builder().observer(ofStates).build()) {
+        StateMeters stateMeters = new StateMeters(() -> ObservationRegistry.NOOP);
+        stateMeters.bindTo(meters);
+        try (StateManagers states = StateManagers.builder().observer(stateMeters).build()) {
             AtomicStateManager<String, String> door = states.start(StateDefinition.<String, String>named("door")
                     .initial("closed")
                     .ends("open")
                     .transition("closed", "open")
                     .build());
-            ofStates.show(door, meters);
+            stateMeters.show(door, meters);
             door.transitionTo("open");
         }
         assertThat(meters.getMeters())
@@ -97,7 +97,7 @@ class ObservationsTests {
     }
 
     /** Adds a tag for the shop to each observation. */
-    private static final class Shop extends DefaultOperationObservationConvention {
+    private static final class ShopConvention extends DefaultOperationObservationConvention {
 
         @Override
         public KeyValues getLowCardinalityKeyValues(OperationObservationContext context) {
@@ -139,14 +139,14 @@ class ObservationsTests {
                         + context.getLowCardinalityKeyValue("shop").getValue());
             }
         });
-        OperationObservationConvention convention = new Shop();
+        OperationObservationConvention convention = new ShopConvention();
         Times times = new Times();
-        LayeredSurroundings around = new LayeredSurroundings(List.of(
+        LayeredSurroundings surroundings = new LayeredSurroundings(List.of(
                 new ObservedOperations("purchases", OperationOptions.defaults(), () -> registry, convention, times),
                 new LogKeys(),
                 new PropagatedContext(ContextSnapshotFactory.builder().build())));
         try (AtomicOperationExecutor operations =
-                new OperationExecutorBuilder().surroundings(around).build()) {
+                new OperationExecutorBuilder().surroundings(surroundings).build()) {
             var sale = operations.submit(Operation.of("sell", context -> MDC.get(LogKeys.NAME) + MDC.get(LogKeys.ID))
                     .withId("17"));
             assertThat(sale.await()).isEqualTo("sell17");

@@ -54,10 +54,10 @@ class OperationExecutorsTests {
     }
 
     @Test
-    void everySettingIsTaken() throws Exception {
+    void builderAcceptsEverySetting() throws Exception {
         SystemTimeSource clocks = new SystemTimeSource();
-        CountDownLatch inside = new CountDownLatch(1);
-        CountDownLatch leave = new CountDownLatch(1);
+        CountDownLatch bodyStarted = new CountDownLatch(1);
+        CountDownLatch bodyMayReturn = new CountDownLatch(1);
         try (SystemScheduler timer = new SystemScheduler(clocks);
                 AtomicOperationExecutor operations = new OperationExecutorBuilder()
                         .name("purchases")
@@ -78,15 +78,15 @@ class OperationExecutorsTests {
                         .callbacks(Runnable::run)
                         .surroundings((id, operation) ->
                                 id.equals("17") ? new Session() : OperationSurroundings.Surrounding.NONE)
-                        .observer(new Journal())
+                        .observer(new RecordingObserver())
                         .build()) {
             OperationHandle<String> sale = operations.submit(Operation.of("sell", context -> {
-                        inside.countDown();
-                        leave.await();
+                        bodyStarted.countDown();
+                        bodyMayReturn.await();
                         return "sold";
                     })
                     .withId("17"));
-            inside.await();
+            bodyStarted.await();
             OperationStatus status = operations.operations().get(0);
             assertThat(status)
                     .isEqualTo(new OperationStatus(
@@ -115,7 +115,7 @@ class OperationExecutorsTests {
                             counts.remaining(),
                             counts.remembered()));
             assertThat(counts.running()).isOne();
-            leave.countDown();
+            bodyMayReturn.countDown();
             sale.settled().get();
         }
         OperationSurroundings.Scope.NONE.close();
@@ -124,7 +124,7 @@ class OperationExecutorsTests {
     }
 
     @Test
-    void optionsAreWhatTheyWere() {
+    void optionsAreUnchanged() {
         assertThat(OperationOptions.defaults())
                 .isEqualTo(new OperationOptions(
                         Priority.MEDIUM,
@@ -181,7 +181,7 @@ class OperationExecutorsTests {
     }
 
     @Test
-    void whatCanHappenHasTheNamesThatItHad() {
+    void enumConstantsAreUnchanged() {
         assertThat(List.of(OnAbandoned.values())).contains(OnAbandoned.RELEASE_ALL);
         assertThat(List.of(WhenDuplicate.values())).contains(WhenDuplicate.REPLACE);
         assertThat(List.of(WhenFull.values())).contains(WhenFull.REJECT, WhenFull.EVICT_LOWEST);
@@ -218,10 +218,10 @@ class OperationExecutorsTests {
                         RollbackContext.Reason.OUTER_FAILED);
     }
 
-    private final class Journal implements OperationObserver {
+    private final class RecordingObserver implements OperationObserver {
 
         @Override
-        public void rejected(String name, OperationRejectedException refusal) {
+        public void rejected(String name, OperationRejectedException rejection) {
             log.add("rejected " + name);
         }
 
@@ -236,8 +236,8 @@ class OperationExecutorsTests {
         }
 
         @Override
-        public void rollbackAbandoned(RollbackReport soFar) {
-            log.add("rollback abandoned " + soFar.name());
+        public void rollbackAbandoned(RollbackReport interimReport) {
+            log.add("rollback abandoned " + interimReport.name());
         }
 
         @Override

@@ -61,7 +61,7 @@ class OperationsTests {
     }
 
     @Test
-    void aFailedPurchaseIsUndone() throws Exception {
+    void failedPurchaseIsRolledBack() throws Exception {
         Rollback refund = undo -> {
             assertThat(undo)
                     .isEqualTo(new RollbackContext(
@@ -122,7 +122,7 @@ class OperationsTests {
     }
 
     @Test
-    void aBodyKnowsItsOperation() throws Exception {
+    void bodyHasAccessToItsOperation() throws Exception {
         OperationBody<String> body = context -> {
             assertThat(operations.current()).isPresent();
             assertThat(operations.find(context.id())).isPresent();
@@ -147,14 +147,14 @@ class OperationsTests {
     }
 
     @Test
-    void operationsRunAfterWhatTheyDependOn() throws Exception {
+    void operationsRunAfterTheirDependencies() throws Exception {
         Operation<String> charge = Operation.of("charge", context -> "charged");
-        List<OperationHandle<?>> both = operations.submitAll(List.of(
+        List<OperationHandle<?>> handles = operations.submitAll(List.of(
                 charge.withId("b").dependsOn("a"),
                 charge.withId("a"),
                 charge.withId("c").dependsOn(List.of(Dependency.onSuccessOf("a"), Dependency.onEndOf("b")))));
-        for (OperationHandle<?> each : both) {
-            assertThat(each.await()).isEqualTo("charged");
+        for (OperationHandle<?> handle : handles) {
+            assertThat(handle.await()).isEqualTo("charged");
         }
         Operation<String> last = charge.withId("c")
                 .withKey("key")
@@ -173,7 +173,7 @@ class OperationsTests {
     }
 
     @Test
-    void everyWayToFailHasAnException() throws Exception {
+    void eachKindOfFailureHasItsOwnException() throws Exception {
         assertThatExceptionOfType(OperationFailedException.class)
                 .isThrownBy(() -> operations.execute(Operation.of("print", context -> {
                     throw new IOException("no paper");
@@ -197,10 +197,10 @@ class OperationsTests {
         OperationHandle<String> running = operations.submit(stuck.withId("running"));
         assertThatExceptionOfType(OperationRejectedException.class)
                 .isThrownBy(() -> operations.submit(stuck.withId("running")))
-                .satisfies(twice -> {
-                    assertThat(twice.id()).isEqualTo("running");
-                    assertThat(twice.reason()).isEqualTo(OperationRejectedException.Reason.DUPLICATE);
-                    assertThat(twice.path()).isEmpty();
+                .satisfies(duplicate -> {
+                    assertThat(duplicate.id()).isEqualTo("running");
+                    assertThat(duplicate.reason()).isEqualTo(OperationRejectedException.Reason.DUPLICATE);
+                    assertThat(duplicate.path()).isEmpty();
                 });
         operations.submit(stuck.withId("queued"));
         assertThat(operations.cancelQueued("closed today")).isOne();
@@ -212,13 +212,13 @@ class OperationsTests {
     }
 
     @Test
-    void aCircleOfWaitsIsAnException() {
+    void circularWaitThrowsDeadlockException() {
         Operation<Object> inner = Operation.of(
                 "inner", context -> operations.find("outer").orElseThrow().await());
         Operation<Object> outer =
                 Operation.of("outer", context -> operations.submit(inner).await());
         assertThatExceptionOfType(OperationDeadlockException.class)
                 .isThrownBy(() -> operations.execute(outer.withId("outer")))
-                .satisfies(circle -> assertThat(circle.path()).contains("outer"));
+                .satisfies(deadlock -> assertThat(deadlock.path()).contains("outer"));
     }
 }

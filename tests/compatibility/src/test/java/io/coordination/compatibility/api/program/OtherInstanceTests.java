@@ -22,7 +22,7 @@ class OtherInstanceTests {
     private static final Resource SEAT = Resource.of("seat", "A-12");
 
     @Test
-    void aSeatThatAnotherInstanceSellsIsNotSold(DistributedLockManager locks, OtherInstance other) throws Exception {
+    void lockHeldByOtherInstanceExcludesApplication(DistributedLockManager locks, OtherInstance other) throws Exception {
         HeldLock held = other.holds("seat", "A-12");
         assertThat(locks.tryAcquire(SEAT, LockOptions.defaults())).isEmpty();
         other.releases("seat", "A-12");
@@ -39,13 +39,13 @@ class OtherInstanceTests {
     }
 
     @Test
-    void theApplicationTakesItsLocks(DistributedLockManager locks, OtherInstance other) throws Exception {
+    void otherInstanceSeesApplicationLocks(DistributedLockManager locks, OtherInstance other) throws Exception {
         other.assertLocked("seat", "A-12", () -> locks.run(SEAT, lease -> other.assertLocked("seat", "A-12")));
         other.assertLocked("report", () -> locks.run(Resource.named("report"), lease -> other.assertLocked("report")));
     }
 
     @Test
-    void locksAreTakenAwayAndStoresOutOfReach(DistributedLockManager locks, OtherInstance other) throws Exception {
+    void locksCanBeRevokedAndStoreDisconnected(DistributedLockManager locks, OtherInstance other) throws Exception {
         for (Resource seat : List.of(SEAT, Resource.named("seat"))) {
             assertThatExceptionOfType(LeaseLostException.class)
                     .isThrownBy(() -> locks.run(seat, lease -> {
@@ -60,7 +60,7 @@ class OtherInstanceTests {
         assertThatExceptionOfType(LockNotAcquiredException.class)
                 .isThrownBy(() -> locks.acquire(free))
                 .satisfies(
-                        away -> assertThat(away.reason()).isEqualTo(LockNotAcquiredException.Reason.STORE_UNAVAILABLE));
+                        unavailable -> assertThat(unavailable.reason()).isEqualTo(LockNotAcquiredException.Reason.STORE_UNAVAILABLE));
         other.reconnects();
         locks.run(free, lease -> other.assertLocked("report"));
     }

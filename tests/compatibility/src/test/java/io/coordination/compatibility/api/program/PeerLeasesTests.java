@@ -74,7 +74,7 @@ class PeerLeasesTests {
     }
 
     @Test
-    void aMajorityGrantsALease() {
+    void majorityGrantsLease() {
         PeerChannel channel = cluster.channel(Cluster.ONE);
         PeerLeaseStore one = start(Cluster.ONE, channel);
         PeerLeaseStore two = start(Cluster.TWO, cluster.channel(Cluster.TWO));
@@ -120,7 +120,7 @@ class PeerLeasesTests {
     }
 
     @Test
-    void aGroupSaysWhatItsInstancesHaveInCommon() {
+    void groupExposesSharedSettings() {
         assertThat(GROUP)
                 .isEqualTo(new PeerGroup(
                         GROUP.voters(), GROUP.longestGrant(), GROUP.maxClockDifference(), GROUP.workersMayAsk()));
@@ -130,7 +130,7 @@ class PeerLeasesTests {
     }
 
     @Test
-    void aDataDirectoryBelongsToOneProcess(@TempDir Path folder) {
+    void dataDirectoryBelongsToOneProcess(@TempDir Path folder) {
         try (DataDirectory directory = new DataDirectory(folder, "one", Runnable::run)) {
             long incarnation = directory.nextIncarnation(1);
             assertThat(directory.nextIncarnation(1)).isGreaterThan(incarnation);

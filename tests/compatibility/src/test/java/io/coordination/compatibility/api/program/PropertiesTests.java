@@ -60,7 +60,7 @@ class PropertiesTests {
 
             ConfiguredLocks locks = started.getBean(ConfiguredLocks.class);
             assertThat(locks)
-                    .isEqualTo(new ConfiguredLocks(copy(locks.all()), each(locks.names(), PropertiesTests::copy)));
+                    .isEqualTo(new ConfiguredLocks(copy(locks.all()), mapValues(locks.names(), PropertiesTests::copy)));
             assertThat(locks.namedOptions()).containsOnlyKeys("seat");
             assertThat(locks.namedOptions().get("seat").lease()).hasSeconds(5);
             assertThat(properties.messages().topics().get("seats").attempts()).isEqualTo(7);
@@ -68,7 +68,7 @@ class PropertiesTests {
         });
     }
 
-    private static <T> Map<String, T> each(Map<String, T> values, UnaryOperator<T> copy) {
+    private static <T> Map<String, T> mapValues(Map<String, T> values, UnaryOperator<T> copy) {
         Map<String, T> copies = new HashMap<>();
         values.forEach((name, value) -> copies.put(name, copy.apply(value)));
         return copies;
@@ -84,7 +84,7 @@ class PropertiesTests {
                 copy(all.locks()),
                 copy(all.operations()),
                 copy(all.messages()),
-                new ElectionProperties(each(all.election().groups(), PropertiesTests::copy)),
+                new ElectionProperties(mapValues(all.election().groups(), PropertiesTests::copy)),
                 new CoordinationProperties.Jdbc(
                         jdbc.dataSource(),
                         jdbc.lockTable(),
@@ -127,7 +127,7 @@ class PropertiesTests {
                 locks.renew(),
                 locks.maximumWaiting(),
                 locks.maximumResources(),
-                each(
+                mapValues(
                         locks.names(),
                         lock -> new CoordinationProperties.NamedLock(
                                 lock.lease(),
@@ -174,7 +174,7 @@ class PropertiesTests {
                 messages.unhandledBytes(),
                 messages.bufferedBytes(),
                 messages.patience(),
-                each(
+                mapValues(
                         messages.topics(),
                         topic -> new MessageProperties.Topic(
                                 topic.concurrency(),
@@ -204,7 +204,7 @@ class PropertiesTests {
     }
 
     @Test
-    void settingsHaveTheValuesThatTheyHad() {
+    void enumSettingsKeepTheirReleasedValues() {
         assertThatIllegalArgumentException().isThrownBy(() -> ElectionProperties.Group.valueOf("high"));
         assertThat(List.of(CoordinationProperties.Store.values()))
                 .contains(
@@ -224,7 +224,7 @@ class PropertiesTests {
      * Applications reference these classes to exclude them, or to order their own configuration before or after them.
      */
     @Test
-    void autoConfigurationsCanBeNamed() {
+    void autoConfigurationsCanBeReferenced() {
         List<Supplier<?>> all = List.of(
                 AnnotatedMethodsAutoConfiguration::new,
                 AnnotatedMethodsConfiguration::new,

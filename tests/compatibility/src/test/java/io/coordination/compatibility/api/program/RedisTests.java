@@ -24,7 +24,7 @@ import redis.embedded.RedisServer;
 class RedisTests {
 
     @Test
-    void leasesAndStatesAreInRedis() throws IOException {
+    void leasesAndStatesAreStoredInRedis() throws IOException {
         int port = new Ports(ProcessHandle.current().pid()).next();
         RedisServer server = new RedisServer(port);
         server.start();

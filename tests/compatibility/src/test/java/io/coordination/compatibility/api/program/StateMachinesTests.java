@@ -94,7 +94,7 @@ class StateMachinesTests {
     }
 
     @Test
-    void aTransitionRunsItsActions() throws InterruptedException {
+    void transitionRunsItsActions() throws InterruptedException {
         AtomicStateManager<Order, Event> order = managers.start(definition);
         StateListener<Order> listener = (before, now) -> log.add(before + " is " + now);
         AtomicStateManager.Subscription subscription = order.watch(listener);
@@ -131,7 +131,7 @@ class StateMachinesTests {
     }
 
     @Test
-    void aRefusedTransitionCanBeThrown() throws InterruptedException {
+    void rejectedTransitionCanBeThrown() throws InterruptedException {
         isCardValid = false;
         AtomicStateManager<Order, Event> order = managers.start(definition, "order 17");
         try {
@@ -170,20 +170,20 @@ class StateMachinesTests {
     }
 
     @Test
-    void severalInstancesChangeTheStateOfOneThing() throws Exception {
+    void severalInstancesShareOneState() throws Exception {
         MapStore store = new MapStore();
-        SharedStates here = new SharedStates(managers, store);
+        SharedStates local = new SharedStates(managers, store);
         StateManagers.Builder plain = StateManagers.builder();
-        try (StateManagers others = StateManagers.create();
-                StateManagers more = plain.build();
+        try (StateManagers second = StateManagers.create();
+                StateManagers third = plain.build();
                 DistributedLockManager locks = DistributedLockManager.inThisJvm();
                 Lease lease = locks.acquire(Resource.of("order", "17"))) {
-            SharedStates there = new SharedStates(others, store);
+            SharedStates remote = new SharedStates(second, store);
 
-            assertThat(new SharedStates(more, store).of(definition, "17").state())
+            assertThat(new SharedStates(third, store).of(definition, "17").state())
                     .isEqualTo(Order.RESERVED);
-            assertThat(here.of(definition, "17").fire(Event.PAY).isDone()).isTrue();
-            assertThat(there.of(definition, "17", lease)
+            assertThat(local.of(definition, "17").fire(Event.PAY).isDone()).isTrue();
+            assertThat(remote.of(definition, "17", lease)
                             .transitionTo(Order.ISSUED)
                             .isDone())
                     .isTrue();
@@ -204,9 +204,9 @@ class StateMachinesTests {
                 .allSatisfy(pending ->
                         assertThat(pending).isEqualTo(new StoredState.Pending(pending.to(), pending.left())));
 
-        store.isAway = true;
+        store.isUnavailable = true;
         try {
-            here.of(definition, "17");
+            local.of(definition, "17");
             throw new AssertionError("Expected a failure because the store is unavailable.");
         } catch (SharedStateException unknown) {
             assertThat(unknown).hasMessageContaining("17");
@@ -217,11 +217,11 @@ class StateMachinesTests {
 
         private final Map<String, StoredState> states = new HashMap<>();
         private final List<StoredState.Pending> pending = new ArrayList<>();
-        private boolean isAway;
+        private boolean isUnavailable;
 
         @Override
         public StoredState load(String machine, String key) throws Exception {
-            if (isAway) {
+            if (isUnavailable) {
                 throw new java.io.IOException("The store is unreachable.");
             }
             return states.get(machine + key);
@@ -244,22 +244,22 @@ class StateMachinesTests {
     private final class Journal implements StateObserver {
 
         @Override
-        public void began(AtomicStateManager<?, ?> of) {
-            log.add("began " + of.name());
+        public void began(AtomicStateManager<?, ?> manager) {
+            log.add("began " + manager.name());
         }
 
         @Override
-        public void ended(AtomicStateManager<?, ?> of, TransitionRecord<?> transition) {
-            log.add("ended " + of.name() + ": " + transition.status());
+        public void ended(AtomicStateManager<?, ?> manager, TransitionRecord<?> transition) {
+            log.add("ended " + manager.name() + ": " + transition.status());
         }
 
         @Override
-        public void notUndone(AtomicStateManager<?, ?> of, TransitionRecord<?> transition, Throwable failure) {
+        public void notUndone(AtomicStateManager<?, ?> manager, TransitionRecord<?> transition, Throwable failure) {
             log.add("not undone: " + failure);
         }
 
         @Override
-        public void listenerFailed(AtomicStateManager<?, ?> of, Throwable failure) {
+        public void listenerFailed(AtomicStateManager<?, ?> manager, Throwable failure) {
             log.add("a listener failed: " + failure);
         }
     }

@@ -107,7 +107,7 @@ class StoreContractsTests {
 
     private static final class VirtualNetwork implements ChannelsUnderTest {
 
-        private static final int LONGEST_MILLIS = 600_000;
+        private static final int TIMEOUT_MILLIS = 600_000;
 
         private final VirtualTime time = new VirtualTime();
         private final InMemoryNetwork network = new InMemoryNetwork(time, time, Duration.ofMillis(1), 100_000_000);
@@ -133,9 +133,9 @@ class StoreContractsTests {
         }
 
         @Override
-        public void await(String what, BooleanSupplier condition) {
+        public void await(String description, BooleanSupplier condition) {
             for (int i = 0; !condition.getAsBoolean(); i++) {
-                assertThat(i).as(what).isLessThan(LONGEST_MILLIS);
+                assertThat(i).as(description).isLessThan(TIMEOUT_MILLIS);
                 time.advance(Duration.ofMillis(1));
             }
         }
@@ -152,7 +152,7 @@ class StoreContractsTests {
     }
 
     @Test
-    void aStoreThatFailsIsToldToTheCaller() throws InterruptedException {
+    void storeFailureIsReportedToCaller() throws InterruptedException {
         FaultyStore store = new FaultyStore(new LocalLeaseStore(new VirtualTime()));
         try (DistributedLockManager locks =
                 new LockManagerBuilder().store(store).build()) {
@@ -160,8 +160,8 @@ class StoreContractsTests {
             assertThatExceptionOfType(LockNotAcquiredException.class)
                     .isThrownBy(() -> locks.acquire(
                             Resource.named("seat"), LockOptions.defaults().withWaitAtMost(Duration.ZERO)))
-                    .satisfies(away ->
-                            assertThat(away.reason()).isEqualTo(LockNotAcquiredException.Reason.STORE_UNAVAILABLE));
+                    .satisfies(failure ->
+                            assertThat(failure.reason()).isEqualTo(LockNotAcquiredException.Reason.STORE_UNAVAILABLE));
             store.onAcquire(FaultyStore.Fault.NONE);
             store.onRenew(FaultyStore.Fault.REPLY_LOST);
             store.onRelease(FaultyStore.Fault.NONE);
@@ -177,7 +177,7 @@ class StoreContractsTests {
     }
 
     @Test
-    void whatCallersSawIsExplainedByAMutex() {
+    void validHistoryIsLinearizable() {
         FencedMutexHistory history = new FencedMutexHistory();
         history.granted(new FencingToken(1), 0, 1);
         history.released(new FencingToken(1), 2, 3);
@@ -187,7 +187,7 @@ class StoreContractsTests {
     }
 
     @Test
-    void aStoreWhoseCallsBlockAndPeersThatAreSimulatedCanBeTested() {
+    void blockingStoresAndSimulatedPeersCanBeTested() {
         AtomicLong clock = new AtomicLong();
         StoreUnderTest blocking = new BlockingStoreUnderTest(new EmptyStore(), null, clock::set);
         long before = clock.get();

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 class TimeAndThreadsTests {
 
     @Test
-    void virtualTimeRunsWhatIsDue() {
+    void virtualTimeRunsDueTasks() {
         VirtualTime time = new VirtualTime();
         List<String> log = new ArrayList<>();
         Moment begin = time.now();
@@ -51,7 +51,7 @@ class TimeAndThreadsTests {
     }
 
     @Test
-    void theClocksOfTheSystemRunTimersAndThreads() throws Exception {
+    void systemTimersAndWorkersRunTasks() throws Exception {
         TimeSource clocks = new SystemTimeSource();
         CompletableFuture<String> rung = new CompletableFuture<>();
         try (Scheduler timer = new SystemScheduler(clocks)) {
@@ -73,7 +73,7 @@ class TimeAndThreadsTests {
     }
 
     @Test
-    void effectsRunInTheirOrderAndClocksNeverGoBack() {
+    void effectsRunInOrderAndHybridClockIsMonotonic() {
         List<String> log = new ArrayList<>();
         EffectQueue effects = new EffectQueue();
         effects.add(() -> log.add("first"));

@@ -15,25 +15,25 @@ import org.junit.jupiter.api.Test;
 class VectorClocksTests {
 
     @Test
-    void messagesAreGivenInCausalOrder() {
+    void messagesAreDeliveredInCausalOrder() {
         List<String> members = List.of("a", "b");
         VectorClockManager<String> a = new VectorClockManager<>("a", members);
         VectorClockManager<String> b = new VectorClockManager<>("b", members, VectorClockManager.USUAL_ROOM);
         VectorClock first = a.stamp();
         VectorClock second = a.stamp();
 
-        assertThat(inWords(b.receive("a", second, "two"))).isEqualTo("waits for 1 of a");
+        assertThat(describe(b.receive("a", second, "two"))).isEqualTo("waits for 1 of a");
         assertThat(b.buffered()).isOne();
-        assertThat(inWords(b.receive("a", first, "one"))).isEqualTo("one, two");
-        assertThat(inWords(b.receive("a", first, "one"))).isEqualTo("known");
-        assertThat(inWords(b.receive("c", first, "one"))).isEqualTo("unknown member");
+        assertThat(describe(b.receive("a", first, "one"))).isEqualTo("one, two");
+        assertThat(describe(b.receive("a", first, "one"))).isEqualTo("known");
+        assertThat(describe(b.receive("c", first, "one"))).isEqualTo("unknown member");
 
         assertThat(b.clock()).isEqualTo(second);
         b.add("c");
         assertThat(b.remove("c")).isEmpty();
     }
 
-    private static String inWords(Reception<String> reception) {
+    private static String describe(Reception<String> reception) {
         if (reception instanceof Reception.Deliverable<String> deliverable) {
             assertThat(new Reception.Deliverable<>(deliverable.messages())).isEqualTo(deliverable);
             return String.join(", ", deliverable.messages());
@@ -43,8 +43,8 @@ class VectorClocksTests {
             return "waits for " + buffered.number() + " of " + buffered.member();
         } else if (reception instanceof Reception.Refused<String> refused) {
             assertThat(new Reception.Refused<>(refused.why())).isEqualTo(refused);
-            Reception.Why why = refused.why();
-            return switch (why) {
+            Reception.Why reason = refused.why();
+            return switch (reason) {
                 case UNKNOWN_MEMBER -> "unknown member";
                 case NO_ROOM, IMPOSSIBLE -> "refused";
                 default -> "?";
@@ -77,7 +77,7 @@ class VectorClocksTests {
     }
 
     @Test
-    void anInstanceIsInOneOfTheStatesThatThereWere() {
+    void statusStatesKeepTheirReleasedValues() {
         assertThat(List.of(MessagesStatus.State.values()))
                 .contains(
                         MessagesStatus.State.NEW,

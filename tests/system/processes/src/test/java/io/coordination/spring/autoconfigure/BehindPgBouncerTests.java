@@ -1,6 +1,6 @@
 package io.coordination.spring.autoconfigure;
 
-import static io.coordination.jdbc.CopiesOnAStore.eventually;
+import static io.coordination.jdbc.StoreBackedInstances.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.channel.Channel;
@@ -22,10 +22,10 @@ import org.springframework.context.ApplicationContext;
 class BehindPgBouncerTests {
 
     @Test
-    void aWaiterLearnsOfAFreeLock(@TempDir Path folder) throws IOException {
+    void waiterAcquiresAReleasedLock(@TempDir Path folder) throws IOException {
         try (EmbeddedPostgres postgres = EmbeddedPostgres.start();
                 PgBouncer bouncer = new PgBouncer(postgres.getPort(), folder.resolve("pgbouncer.ini"))) {
-            LostWakeUpsTests.theNextOneComes(LostWakeUpsTests.CONTEXT.withPropertyValues(
+            LostWakeUpsTests.assertWaiterAcquiresReleasedLock(LostWakeUpsTests.CONTEXT.withPropertyValues(
                     "coordination.store=jdbc",
                     "coordination.jdbc.initialize-schema=always",
                     "spring.datasource.url=" + bouncer.url()));
@@ -33,7 +33,7 @@ class BehindPgBouncerTests {
     }
 
     @Test
-    void copiesWithoutAPortLinkAndWakeEachOther(@TempDir Path folder) throws IOException {
+    void instancesWithoutAPortLinkAndWakeEachOther(@TempDir Path folder) throws IOException {
         try (EmbeddedPostgres postgres = EmbeddedPostgres.start();
                 PgBouncer bouncer = new PgBouncer(postgres.getPort(), folder.resolve("pgbouncer.ini"))) {
             ApplicationContextRunner direct = LostWakeUpsTests.CONTEXT
@@ -46,15 +46,15 @@ class BehindPgBouncerTests {
             ApplicationContextRunner pooled =
                     direct.withPropertyValues("spring.datasource.url=" + bouncer.url() + "&prepareThreshold=0");
             direct.run(first -> pooled.run(second -> pooled.run(third -> {
-                for (ApplicationContext copy : List.of(first, second, third)) {
-                    eventually(() -> assertThat(copy.getBean(Channel.class).members())
+                for (ApplicationContext instance : List.of(first, second, third)) {
+                    eventually(() -> assertThat(instance.getBean(Channel.class).members())
                             .filteredOn(member -> member.linked() != null)
                             .hasSize(2));
                 }
                 Resource seat = Resource.named("seat");
                 List<Resource> woken = new CopyOnWriteArrayList<>();
                 Stream.of(first, third)
-                        .forEach(copy -> copy.getBean(JdbcWakeUps.class).subscribe(woken::add));
+                        .forEach(instance -> instance.getBean(JdbcWakeUps.class).subscribe(woken::add));
 
                 second.getBean(JdbcWakeUps.class).shared().free(seat);
 

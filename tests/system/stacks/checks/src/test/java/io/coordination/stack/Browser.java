@@ -21,7 +21,7 @@ final class Browser implements WebSocket.Listener, AutoCloseable {
         send("SUBSCRIBE\nid:1\ndestination:/topic/news\n\n");
     }
 
-    void say(String text) {
+    void publish(String text) {
         send("SEND\ndestination:/app/say\ncontent-type:application/json\n\n{\"text\":\"" + text + "\"}");
     }
 
@@ -35,9 +35,9 @@ final class Browser implements WebSocket.Listener, AutoCloseable {
     }
 
     @Override
-    public synchronized CompletionStage<?> onText(WebSocket from, CharSequence text, boolean last) {
+    public synchronized CompletionStage<?> onText(WebSocket webSocket, CharSequence text, boolean last) {
         received += text;
-        return WebSocket.Listener.super.onText(from, text, last);
+        return WebSocket.Listener.super.onText(webSocket, text, last);
     }
 
     @Override

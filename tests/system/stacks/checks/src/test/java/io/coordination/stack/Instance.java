@@ -76,7 +76,7 @@ final class Instance implements AutoCloseable {
     }
 
     /** Waits for the process to exit and returns its log. */
-    String awaitEnd() throws IOException, InterruptedException {
+    String awaitExit() throws IOException, InterruptedException {
         assertThat(process.waitFor(START_TIMEOUT.toSeconds(), TimeUnit.SECONDS))
                 .as("%s has exited", name)
                 .isTrue();

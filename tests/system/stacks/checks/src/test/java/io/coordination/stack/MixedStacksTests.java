@@ -85,7 +85,7 @@ class MixedStacksTests {
 
     @ParameterizedTest(autoCloseArguments = false)
     @MethodSource("pairs")
-    void aLockExcludesMethodsAndSpringIntegrationUntilItIsReleased(Instance holder, Instance other) throws Exception {
+    void lockExcludesMethodsAndSpringIntegration(Instance holder, Instance other) throws Exception {
         String seat = holder + "-" + other;
         holder.post("/hold?name=seat&key=" + seat);
 
@@ -100,7 +100,7 @@ class MixedStacksTests {
 
     @ParameterizedTest(autoCloseArguments = false)
     @MethodSource("pairs")
-    void aLockWithoutAKeyExcludesShedLockUntilItIsReleased(Instance holder, Instance other) throws Exception {
+    void lockWithoutAKeyExcludesShedLock(Instance holder, Instance other) throws Exception {
         String name = holder + "-" + other;
         holder.post("/hold?name=" + name);
 
@@ -119,7 +119,7 @@ class MixedStacksTests {
 
     @ParameterizedTest(autoCloseArguments = false)
     @MethodSource("shops")
-    void aFailedOperationIsRolledBack(Instance shop) throws Exception {
+    void failedOperationIsRolledBack(Instance shop) throws Exception {
         assertThat(shop.post("/charge?id=declined-" + shop)).contains("The card is declined.");
 
         eventually(() -> assertThat(shop.events()).contains("refunded declined-" + shop));
@@ -127,7 +127,7 @@ class MixedStacksTests {
 
     @ParameterizedTest(autoCloseArguments = false)
     @MethodSource("pairs")
-    void aRepeatedOperationGetsTheResultThatAnotherStackHasStored(Instance first, Instance second) throws Exception {
+    void repeatedOperationGetsTheResultOfAnotherStack(Instance first, Instance second) throws Exception {
         String id = first + "-" + second;
 
         assertThat(first.post("/charge?id=" + id)).isEqualTo(id);
@@ -139,7 +139,7 @@ class MixedStacksTests {
 
     @ParameterizedTest(autoCloseArguments = false)
     @MethodSource("shops")
-    void payloadsAreWrittenByTheMapperOfTheApplication(Instance shop) throws Exception {
+    void payloadsAreWrittenByTheApplicationMapper(Instance shop) throws Exception {
         assertThat(shop.get("/payload")).contains("\"total_cents\":1500");
     }
 
@@ -158,12 +158,12 @@ class MixedStacksTests {
 
     @ParameterizedTest(autoCloseArguments = false)
     @MethodSource("pairs")
-    void aBrowserHearsOneAtAnotherStack(Instance first, Instance second) {
-        try (Browser speaker = new Browser(first);
+    void browserMessagesReachOtherStacks(Instance first, Instance second) {
+        try (Browser sender = new Browser(first);
                 Browser listener = new Browser(second)) {
             // The simple broker does not confirm a subscription
             eventually(() -> {
-                speaker.say("hello from " + first);
+                sender.publish("hello from " + first);
                 assertThat(listener.received()).contains("hello from " + first);
             });
         }
@@ -183,7 +183,7 @@ class MixedStacksTests {
 
     @ParameterizedTest(autoCloseArguments = false)
     @MethodSource("shops")
-    void endpointsAnswerWithAndWithoutTheirOptionalParameters(Instance shop) throws Exception {
+    void endpointsWorkWithAndWithoutOptionalParameters(Instance shop) throws Exception {
         String name = "shown-" + shop;
         shop.post("/hold?name=" + name);
 
@@ -203,7 +203,7 @@ class MixedStacksTests {
 
     @ParameterizedTest(autoCloseArguments = false)
     @MethodSource("shops")
-    void thePageShowsTheJobsOfAllStacks(Instance shop) throws Exception {
+    void pageShowsTheJobsOfAllStacks(Instance shop) throws Exception {
         assertThat(shop.get("/actuator/coordinationpage", "text/html").body()).containsIgnoringCase("<!doctype html>");
         for (Instance other : SHOPS) {
             String job = "invoices-" + other;

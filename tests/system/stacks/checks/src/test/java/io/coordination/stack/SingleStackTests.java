@@ -17,23 +17,23 @@ class SingleStackTests {
 
     @ParameterizedTest
     @EnumSource(names = {"OLDEST", "JACKSON2", "NEWEST"})
-    void theTestKitWorks(Stack stack) throws Exception {
+    void testKitWorks(Stack stack) throws Exception {
         try (Instance tests = new Instance("kit-" + stack, stack.test(), "shop.ShopWithTestKit", List.of())) {
-            assertThat(tests.awaitEnd()).contains("2 tests passed");
+            assertThat(tests.awaitExit()).contains("2 tests passed");
         }
     }
 
     @Test
-    void anUnsupportedSpringBootIsRefusedInOneSentence() throws Exception {
+    void unsupportedSpringBootIsRejectedInOneSentence() throws Exception {
         try (Instance old = small("unsupported", Stack.UNSUPPORTED.runtime().stream())) {
-            assertThat(old.awaitEnd())
+            assertThat(old.awaitExit())
                     .containsOnlyOnce("needs Spring Boot 3.5 to 4.2, but this application runs on 3.4.")
                     .doesNotContain("\tat ");
         }
     }
 
     @Test
-    void springBoot3UsesItsOwnMapperBesideJackson3() throws Exception {
+    void springBoot3UsesItsOwnMapperDespiteJackson3() throws Exception {
         Stream<Path> jackson3 =
                 Stack.NEWEST.runtime().stream().filter(jar -> isNamed(jar, "jackson-(core|databind)-3"));
 
@@ -62,7 +62,7 @@ class SingleStackTests {
     }
 
     @Test
-    void withoutJacksonThePageSaysWhatItNeeds() throws Exception {
+    void pageReportsMissingJackson() throws Exception {
         try (Instance none = small("none", without(Stack.NEWEST, ".*jackson"))) {
             none.awaitStart();
 
@@ -83,7 +83,7 @@ class SingleStackTests {
         return stack.runtime().stream().filter(jar -> !isNamed(jar, jars));
     }
 
-    private static boolean isNamed(Path jar, String start) {
-        return jar.getFileName().toString().matches("(" + start + ").*");
+    private static boolean isNamed(Path jar, String prefixPattern) {
+        return jar.getFileName().toString().matches("(" + prefixPattern + ").*");
     }
 }

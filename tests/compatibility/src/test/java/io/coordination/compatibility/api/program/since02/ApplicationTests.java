@@ -1,6 +1,6 @@
 package io.coordination.compatibility.api.program.since02;
 
-import static io.coordination.compatibility.api.program.since02.Shop.soon;
+import static io.coordination.compatibility.api.program.since02.Shop.awaitWithTimeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.ProcessId;
@@ -124,7 +124,7 @@ class ApplicationTests {
      * Applications reference these classes to exclude them, or to order their own configuration before or after them.
      */
     @Test
-    void autoConfigurationsCanBeNamed() {
+    void autoConfigurationsCanBeReferenced() {
         assertThat(List.of(
                         new CoordinationDiscoveryAutoConfiguration(),
                         new CoordinationPageAutoConfiguration(),
@@ -136,11 +136,11 @@ class ApplicationTests {
     }
 
     @Test
-    void anOperatorGivesADeadLetterAgain() {
+    void operatorRedeliversDeadLetter() {
         List<Object> audit = new ArrayList<>();
         KeptDeadLetters kept = beans.getBean(KeptDeadLetters.class);
         beans.getBean(CrossInstanceSynchronizer.class).publish("orders", "17");
-        soon().until(() -> kept.letters().size() == 1);
+        awaitWithTimeout().until(() -> kept.letters().size() == 1);
 
         DeadLettersEndpoint.GivenAgain answer =
                 new DeadLettersEndpoint(kept, audit::add).giveAgain("shipping", null, OPERATOR);
@@ -148,13 +148,13 @@ class ApplicationTests {
 
         assertThat(answer).isEqualTo(new DeadLettersEndpoint.GivenAgain(1, answer.outcome()));
         assertThat(answer.given()).isOne();
-        soon().untilAsserted(
+        awaitWithTimeout().untilAsserted(
                         () -> assertThat(beans.getBean(Shop.class).attempts).containsExactly("17", "17"));
         assertThat(audit).extracting("auditEvent.principal").containsExactly(OPERATOR.name(), OPERATOR.name());
     }
 
     @Test
-    void thePageShowsTheInstanceAndTakesOnlyItsOwnActions() throws InterruptedException {
+    void pageShowsInstanceAndIgnoresForeignActionToken() throws InterruptedException {
         DistributedLockManager locks = beans.getBean(DistributedLockManager.class);
         PageSettings settings = beans.getBean(CoordinationProperties.class).page();
         CoordinationPageEndpoint page = new CoordinationPageEndpoint(
@@ -171,7 +171,7 @@ class ApplicationTests {
     }
 
     @Test
-    void thePageListensToTransactionManagers() {
+    void pageListensToTransactionManagers() {
         JdbcTransactionManager manager = new JdbcTransactionManager(beans.getBean(DataSource.class));
 
         new OpenTransactions().postProcessAfterInitialization(manager, "transactionManager");
@@ -180,9 +180,9 @@ class ApplicationTests {
     }
 
     @Test
-    void metersAreBoundForAnExecutorOfAnotherName() {
+    void metersAreBoundForCustomExecutorName() {
         MeterRegistry registry = new SimpleMeterRegistry();
-        DefaultListableBeanFactory own = new DefaultListableBeanFactory();
+        DefaultListableBeanFactory custom = new DefaultListableBeanFactory();
         List.of(
                         registry,
                         new LockMeters(),
@@ -190,9 +190,9 @@ class ApplicationTests {
                         new StateMeters(() -> ObservationRegistry.NOOP),
                         new MessageMeters(),
                         beans.getBean(AtomicOperationExecutor.class))
-                .forEach(bean -> own.registerSingleton(bean.getClass().getName(), bean));
+                .forEach(bean -> custom.registerSingleton(bean.getClass().getName(), bean));
 
-        new MetersBinding(own, "imports", List.of()).afterSingletonsInstantiated();
+        new MetersBinding(custom, "imports", List.of()).afterSingletonsInstantiated();
 
         assertThat(registry.find("coordination.operation.running")
                         .tag("executor", "imports")
@@ -201,12 +201,12 @@ class ApplicationTests {
     }
 
     @Test
-    void aBrokerSpansTheInstancesOfAChannel() {
+    void brokerSpansInstancesOfChannel() {
         VirtualTime time = new VirtualTime();
         InMemoryNetwork network = new InMemoryNetwork(time, time, Duration.ofMillis(1), 1_000_000_000);
         ExecutorSubscribableChannel frames = new ExecutorSubscribableChannel();
         DefaultSimpUserRegistry local = new DefaultSimpUserRegistry();
-        SpanningBroker own = new SpanningBroker(
+        SpanningBroker custom = new SpanningBroker(
                 new SimpleBrokerMessageHandler(
                         new ExecutorSubscribableChannel(), new ExecutorSubscribableChannel(), frames, List.of()),
                 new SpanningUserRegistry(local, local),
@@ -214,29 +214,29 @@ class ApplicationTests {
                         .discovering(() -> {})
                         .build());
 
-        own.start(time, time);
+        custom.start(time, time);
 
-        assertThat(frames.getInterceptors()).containsExactly(own);
+        assertThat(frames.getInterceptors()).containsExactly(custom);
         SpanningBroker.Counts counts =
                 beans.getBean(SpanningBroker.BEAN_NAME, SpanningBroker.class).counts();
         assertThat(List.of(counts.sent(), counts.received(), counts.dropped(), counts.refusedSubscriptions()))
                 .containsOnly(0L);
-        assertThat(own.counts()).isEqualTo(new SpanningBroker.Counts(0, 0, 0, 0));
+        assertThat(custom.counts()).isEqualTo(new SpanningBroker.Counts(0, 0, 0, 0));
     }
 
     @Test
-    void aLeaderPausesAndTakesPartAgain() {
+    void leaderPausesAndRestarts() {
         InstanceCoordinator coordinator = beans.getBean(InstanceCoordinator.class);
-        soon().until(() -> coordinator.isLeader("expiry"));
+        awaitWithTimeout().until(() -> coordinator.isLeader("expiry"));
 
-        assertThat(coordinator.pause()).succeedsWithin(Shop.PATIENCE);
+        assertThat(coordinator.pause()).succeedsWithin(Shop.TIMEOUT);
 
         assertThat(coordinator.isLeader("expiry")).isFalse();
         coordinator.start();
     }
 
     @Test
-    void aRowOfTheEndpointSaysHowACopyIsLinked() {
+    void memberRowShowsHowInstanceIsLinked() {
         PeerReport.MemberRow row =
                 new PeerReport.MemberRow("shop-b", "shop-b/1", "up", null, null, null, null, null, "store", "no port");
 

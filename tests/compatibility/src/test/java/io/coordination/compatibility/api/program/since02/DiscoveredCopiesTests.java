@@ -1,7 +1,7 @@
 package io.coordination.compatibility.api.program.since02;
 
-import static io.coordination.compatibility.api.program.since02.Shop.PATIENCE;
-import static io.coordination.compatibility.api.program.since02.Shop.soon;
+import static io.coordination.compatibility.api.program.since02.Shop.TIMEOUT;
+import static io.coordination.compatibility.api.program.since02.Shop.awaitWithTimeout;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -65,21 +65,21 @@ class DiscoveredCopiesTests {
     private final InMemoryNetwork network = new InMemoryNetwork(time, time, Duration.ofMillis(1), 1_000_000_000);
 
     @Test
-    void copiesLinkThroughADatabase() {
+    void instancesLinkThroughDatabase() {
         EmbeddedDatabase database = new EmbeddedDatabaseBuilder()
                 .setType(EmbeddedDatabaseType.H2)
                 .generateUniqueName(true)
                 .addScripts(LockTable.SCRIPT, MailboxTable.SCRIPT)
                 .build();
-        List<Discovery> copies = List.of(copy(ONE, database), copy(TWO, database));
+        List<Discovery> instances = List.of(instance(ONE, database), instance(TWO, database));
 
-        copies.forEach(copy -> {
-            copy.channel().start();
-            copy.register();
+        instances.forEach(instance -> {
+            instance.channel().start();
+            instance.register();
         });
         time.advance(Duration.ofSeconds(5));
 
-        Discovery one = copies.get(0);
+        Discovery one = instances.get(0);
         Member two = one.channel().members().get(0);
         assertThat(two.linked()).isEqualTo(TWO);
         assertThat(two)
@@ -102,13 +102,13 @@ class DiscoveredCopiesTests {
         database.shutdown();
     }
 
-    private Discovery copy(ProcessId self, DataSource database) {
+    private Discovery instance(ProcessId self, DataSource database) {
         MailboxTable table = new MailboxTable(MailboxTable.DEFAULT_NAME);
         return new Discovery(
                 self,
                 "shop",
-                new JdbcRegistry(database, new LockTable(LockTable.DEFAULT_NAME), "shop", PATIENCE),
-                new TableMailbox(database, new MailboxTable(table.name()), PATIENCE),
+                new JdbcRegistry(database, new LockTable(LockTable.DEFAULT_NAME), "shop", TIMEOUT),
+                new TableMailbox(database, new MailboxTable(table.name()), TIMEOUT),
                 new DirectLinks(null, null),
                 time,
                 time,
@@ -116,10 +116,10 @@ class DiscoveredCopiesTests {
     }
 
     @Test
-    void aChannelLinksWithTheContactsThatItIsGiven() {
+    void channelLinksWithGivenContacts() {
         PeerChannel one = channel(ONE);
         PeerChannel two = channel(TWO);
-        List<String> heard = new ArrayList<>();
+        List<String> receivedTexts = new ArrayList<>();
         two.receive(NEWS, new Channel.BulkReceiver() {
             @Override
             public void received(
@@ -129,14 +129,14 @@ class DiscoveredCopiesTests {
 
             @Override
             public void received(ProcessId from, Body body) {
-                heard.add(new String(body.bytes(), UTF_8));
+                receivedTexts.add(new String(body.bytes(), UTF_8));
             }
         });
         SharedWakeUps sending = SharedWakeUps.partial(ONE);
         SharedWakeUps waking = SharedWakeUps.partial(TWO);
         sending.useLinks(one);
         waking.useLinks(two);
-        waking.subscribe(resource -> heard.add(resource.name()));
+        waking.subscribe(resource -> receivedTexts.add(resource.name()));
         one.start();
         two.start();
         Contact contact =
@@ -149,7 +149,7 @@ class DiscoveredCopiesTests {
         sending.free(Resource.named("seat"));
         time.advance(Duration.ofSeconds(1));
 
-        assertThat(heard).containsExactlyInAnyOrder("sold", "seat");
+        assertThat(receivedTexts).containsExactlyInAnyOrder("sold", "seat");
         assertThat(((Channel) one).discovers()).isTrue();
         one.disconnect("it is moving.");
         time.advance(Duration.ofSeconds(5));
@@ -163,7 +163,7 @@ class DiscoveredCopiesTests {
     }
 
     @Test
-    void aTransportAdvertisesItsAddressAndIsReachedThroughAWire() {
+    void advertisedAddressIsReachableThroughProxy() {
         List<Frame> received = new CopyOnWriteArrayList<>();
         StompTransport stomp = new StompTransport(
                 new StompTransport.Settings(0, InetAddress.getLoopbackAddress(), null), (cause, reason, remote) -> {});
@@ -174,7 +174,7 @@ class DiscoveredCopiesTests {
 
             direct.dial(direct.toDial(direct.addresses()).get(0), new End(received, hello));
 
-            soon().until(() -> received.equals(hello));
+            awaitWithTimeout().until(() -> received.equals(hello));
             assertThat(direct.addresses().get(0))
                     .hasPort(DirectLinks.parse("shop:" + wire.port()).getPort());
             assertThatExceptionOfType(LinkException.class)
@@ -210,19 +210,19 @@ class DiscoveredCopiesTests {
     }
 
     @Test
-    void bytesAreWrittenAndReadWithoutCopies() throws MalformedMessageException {
+    void bytesAreWrittenAndReadWithoutCopying() throws MalformedMessageException {
         Body payload = Body.of(new byte[] {1, 2});
         WireWriter writer = new WireWriter(100, 10);
         writer.text("A-12", 10);
         writer.bytes(payload);
 
         var reader = new WireReader(writer.drain()) {
-            boolean isAbout(String seat) {
+            boolean matches(String seat) {
                 return skipText(seat);
             }
         };
 
-        assertThat(reader.isAbout("A-12")).isTrue();
+        assertThat(reader.matches("A-12")).isTrue();
         assertThat(reader.body(2)).isEqualTo(payload);
         assertThat(reader.hasMore()).isFalse();
         assertThat(writer.length()).isZero();

@@ -53,7 +53,7 @@ class LocksTests {
     }
 
     @Test
-    void theManagerTellsWhoHoldsALock() throws InterruptedException {
+    void managerReportsLockHolder() throws InterruptedException {
         Lease lease = locks.acquire(SEAT);
         lease.holdFor(Duration.ZERO, HOUR);
         lease.onLost(loss -> {});
@@ -67,11 +67,11 @@ class LocksTests {
         CompletableFuture<?> idle = locks.whenIdle();
         assertThat(idle).isNotDone();
         lease.close();
-        assertThat(idle).succeedsWithin(Shop.PATIENCE);
+        assertThat(idle).succeedsWithin(Shop.TIMEOUT);
     }
 
     @Test
-    void aStoreNamesTheHolder() {
+    void storeReportsRemoteHolder() {
         LockStatus.Elsewhere elsewhere = LockStatus.Elsewhere.read("shop-b/7", 3);
 
         assertThat(elsewhere.process()).isEqualTo(ProcessId.parse("shop-b/7"));
@@ -93,7 +93,7 @@ class LocksTests {
     }
 
     @Test
-    void aFormerProviderTakesALeaseBesideItsOwnLock() {
+    void sideBySideProviderAcquiresBothLocks() {
         LockProvider former = configuration -> Optional.of(() -> {});
         var both = (LockProvider) new SideBySide(() -> locks).postProcessAfterInitialization(former, "lockProvider");
 
@@ -121,17 +121,17 @@ class LocksTests {
     }
 
     @Test
-    void callbacksRunOnTheThreadsOfTheApplication() {
+    void callbacksRunOnApplicationThreads() {
         ExecutorService threads = Executors.newSingleThreadExecutor(task -> new Thread(task, "callbacks"));
 
         assertThat(CompletableFuture.supplyAsync(() -> Thread.currentThread().getName(), Callbacks.on(threads)))
-                .succeedsWithin(Shop.PATIENCE)
+                .succeedsWithin(Shop.TIMEOUT)
                 .isEqualTo("callbacks");
         threads.shutdown();
     }
 
     @Test
-    void eachClockCanBeReadAlone() {
+    void eachClockCanBeReadSeparately() {
         TimeSource time = () -> new Moment(1, 2);
 
         assertThat(List.of(time.nanos(), time.micros())).containsExactly(1L, 2L);

@@ -21,7 +21,7 @@ import org.springframework.web.socket.config.annotation.WebSocketMessageBrokerCo
 @EnableWebSocketMessageBroker
 class Shop implements WebSocketMessageBrokerConfigurer {
 
-    static final Duration PATIENCE = Duration.ofMinutes(1);
+    static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     final List<String> attempts = new CopyOnWriteArrayList<>();
 
@@ -44,8 +44,8 @@ class Shop implements WebSocketMessageBrokerConfigurer {
             })
     @interface Open {}
 
-    static ConditionFactory soon() {
-        return Awaitility.await().atMost(PATIENCE);
+    static ConditionFactory awaitWithTimeout() {
+        return Awaitility.await().atMost(TIMEOUT);
     }
 
     @Override

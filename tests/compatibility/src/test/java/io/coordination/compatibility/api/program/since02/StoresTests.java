@@ -1,7 +1,7 @@
 package io.coordination.compatibility.api.program.since02;
 
-import static io.coordination.compatibility.api.program.since02.Shop.PATIENCE;
-import static io.coordination.compatibility.api.program.since02.Shop.soon;
+import static io.coordination.compatibility.api.program.since02.Shop.TIMEOUT;
+import static io.coordination.compatibility.api.program.since02.Shop.awaitWithTimeout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
@@ -81,26 +81,26 @@ class StoresTests {
     }
 
     @Test
-    void aPolledDatabaseWakesAWaiter() throws Exception {
+    void polledDatabaseWakesWaiter() throws Exception {
         LockTable table = new LockTable(LockTable.DEFAULT_NAME, "shop");
         SharedWakeUps wakeUps = SharedWakeUps.partial(SELF);
         JdbcLeaseStore rows =
-                new JdbcLeaseStore(database, new LockTable(table.name(), table.application()), PATIENCE, wakeUps);
+                new JdbcLeaseStore(database, new LockTable(table.name(), table.application()), TIMEOUT, wakeUps);
         List<Resource> woken = new CopyOnWriteArrayList<>();
         wakeUps.subscribe(woken::add);
-        PolledLeaseStore.Look look = rows::free;
+        PolledLeaseStore.Look freeLockQuery = rows::free;
 
         try (SystemScheduler timer = new SystemScheduler(time);
-                PolledLeaseStore polled = new PolledLeaseStore(rows, look, wakeUps, "poll", time, timer);
-                ThreadedLeaseStore threaded = new ThreadedLeaseStore(polled, "rows", PATIENCE, time, timer)) {
+                PolledLeaseStore polled = new PolledLeaseStore(rows, freeLockQuery, wakeUps, "poll", time, timer);
+                ThreadedLeaseStore threaded = new ThreadedLeaseStore(polled, "rows", TIMEOUT, time, timer)) {
             BlockingLeaseStore store = polled;
             store.acquire(request(1));
             assertThat(store.reacquire(request(1).ticket(), request(2))).isNotNull();
             assertThat(store.acquire(request(3))).isInstanceOf(AcquireAnswer.Busy.class);
-            assertThat(look.free(List.of(SEAT))).isEmpty();
+            assertThat(freeLockQuery.free(List.of(SEAT))).isEmpty();
             rows.release(SEAT, request(2).ticket());
 
-            soon().until(() -> woken.contains(SEAT));
+            awaitWithTimeout().until(() -> woken.contains(SEAT));
             assertThat(store.warning()).isNull();
             assertThat(threaded.warning()).isNull();
         }
@@ -113,7 +113,7 @@ class StoresTests {
     }
 
     @Test
-    void guardAndInboxFindTheDataSourceOfTheTransaction() throws Exception {
+    void guardAndInboxUseTransactionsDataSource() throws Exception {
         FenceTable fences = new FenceTable(FenceTable.DEFAULT_NAME, "shop");
         JdbcFencingGuard guard = new JdbcFencingGuard(List.of(database), fences);
         Inbox inbox = new JdbcInbox(List.of(database), transactions, "shop-a", new InboxTable(InboxTable.DEFAULT_NAME));
@@ -128,14 +128,14 @@ class StoresTests {
     }
 
     @Test
-    void aStateIsReportedAfterTheCommit() {
+    void stateChangeIsReportedAfterCommit() {
         StateTable table = new StateTable(StateTable.DEFAULT_NAME, "shop");
         SharedStateStore store = new JdbcStateStore(database, new StateTable(table.name(), table.application()));
         List<String> log = new CopyOnWriteArrayList<>();
         transactions.addListener(new EndedTransactions());
         StateObserver observer = new StateObserver() {
             @Override
-            public void changed(AtomicStateManager<?, ?> of, TransitionRecord<?> transition) {
+            public void changed(AtomicStateManager<?, ?> manager, TransitionRecord<?> transition) {
                 log.add("is " + transition.to());
             }
         };
@@ -144,7 +144,7 @@ class StoresTests {
                 .transition(
                         "new",
                         "paid",
-                        way -> way.on("pay").then("charge", context -> log.add("charge " + context.key())))
+                        transition -> transition.on("pay").then("charge", context -> log.add("charge " + context.key())))
                 .build();
 
         try (StateManagers managers = StateManagers.builder()
@@ -163,12 +163,12 @@ class StoresTests {
                 assertThat(log).containsExactly("charge 17");
             });
 
-            soon().untilAsserted(() -> assertThat(log).containsExactlyInAnyOrder("charge 17", "is paid", "stays true"));
+            awaitWithTimeout().untilAsserted(() -> assertThat(log).containsExactlyInAnyOrder("charge 17", "is paid", "stays true"));
         }
     }
 
     @Test
-    void redisKeepsLocksAndRegistrationsAndCarriesPackets() throws IOException {
+    void redisProvidesLocksRegistryAndMailbox() throws IOException {
         int port = new Ports(ProcessHandle.current().pid() + 2).next();
         RedisServer server = new RedisServer(port);
         server.start();
@@ -185,7 +185,7 @@ class StoresTests {
             assertThat(wakeUps.isRunning()).isFalse();
             wakeUps.start();
             assertRegisters(new RedisRegistry(redis, "shop", "production"));
-            assertCarries(mailbox);
+            assertDeliversPackets(mailbox);
         } finally {
             mailbox.stop();
             redis.destroy();
@@ -204,20 +204,20 @@ class StoresTests {
     }
 
     @Test
-    void postgresCarriesPackets() throws IOException {
+    void postgresDeliversPackets() throws IOException {
         try (EmbeddedPostgres postgres = EmbeddedPostgres.start();
                 PostgresWakeUps wakeUps = new PostgresWakeUps(
-                        postgres.getPostgresDatabase(), postgres.getPostgresDatabase(), SELF, PATIENCE)) {
-            assertCarries(wakeUps.mailbox());
+                        postgres.getPostgresDatabase(), postgres.getPostgresDatabase(), SELF, TIMEOUT)) {
+            assertDeliversPackets(wakeUps.mailbox());
         }
     }
 
-    private static void assertCarries(Mailbox mailbox) {
+    private static void assertDeliversPackets(Mailbox mailbox) {
         List<String> received = new CopyOnWriteArrayList<>();
         Mailbox.Packet packet = new Mailbox.Packet(mailbox.address(), "hello");
         mailbox.open(received::add);
         // Packets are lost until the mailbox is listening
-        soon().until(() -> {
+        awaitWithTimeout().until(() -> {
             mailbox.send(List.of(new Mailbox.Packet(packet.to(), packet.text())));
             return received.contains("hello");
         });

@@ -1,7 +1,7 @@
 package io.coordination.compatibility.api.program.since02;
 
-import static io.coordination.compatibility.api.program.since02.Shop.PATIENCE;
-import static io.coordination.compatibility.api.program.since02.Shop.soon;
+import static io.coordination.compatibility.api.program.since02.Shop.TIMEOUT;
+import static io.coordination.compatibility.api.program.since02.Shop.awaitWithTimeout;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -64,7 +64,7 @@ class TransactionsTests {
     }
 
     @Test
-    void messagesLeaveWithTheCommitAndDeadLettersAreKept() {
+    void messagesAreSentOnCommitAndDeadLettersAreKept() {
         KeptDeadLetters kept = new KeptDeadLetters(10);
         try (DistributedLockManager locks =
                         new LockManagerBuilder().process(SELF).build();
@@ -95,23 +95,23 @@ class TransactionsTests {
             transaction.executeWithoutResult(status -> messages.publish("sales", "A-13"));
 
             assertThat(undone)
-                    .failsWithin(PATIENCE)
+                    .failsWithin(TIMEOUT)
                     .withThrowableThat()
                     .havingCause()
                     .isInstanceOfSatisfying(
                             MessageRefusedException.class,
                             refused ->
                                     assertThat(refused.reason()).isEqualTo(MessageRefusedException.Reason.ROLLED_BACK));
-            soon().until(() -> kept.letters().size() == 1);
-            assertThat(kept.giveAgain(kept.letters().get(0))).succeedsWithin(PATIENCE);
+            awaitWithTimeout().until(() -> kept.letters().size() == 1);
+            assertThat(kept.giveAgain(kept.letters().get(0))).succeedsWithin(TIMEOUT);
             assertThat(log).containsExactly("A-13", "A-13");
             assertThat(messages.tryPublish("news", "closed")).isTrue();
-            assertThat(messages.finish()).succeedsWithin(PATIENCE);
+            assertThat(messages.finish()).succeedsWithin(TIMEOUT);
         }
     }
 
     @Test
-    void anOutboxKeepsAMessageUntilItIsRemoved() {
+    void outboxKeepsMessageUntilRemoved() {
         MessageId id = new MessageId(SELF, 1);
         Outbox.Row row = outbox.add(SELF, "sales", Body.of("A-12".getBytes(UTF_8)));
 
@@ -127,7 +127,7 @@ class TransactionsTests {
     }
 
     @Test
-    void workWaitsForTheEndOfATransaction() {
+    void callbacksRunAfterTransactionCompletes() {
         SpringTransactions spring = new SpringTransactions(dataSource -> true);
         Transactions transactions =
                 spring.of("17", Operation.of("ship", context -> "")).transactions();
@@ -143,13 +143,13 @@ class TransactionsTests {
     }
 
     @Test
-    void aFailedRollbackCanBeRepeated() throws Exception {
+    void failedRollbackCanBeRetried() throws Exception {
         Operation<String> refund = Operation.of("refund", context -> "refunded");
         RollbackReport report = new RollbackReport(
                 "17", "charge", 1, Duration.ZERO, false, new IllegalStateException("The bank is down."), refund);
 
         try (AtomicOperationExecutor operations = new OperationExecutorBuilder().build()) {
-            assertThat(operations.finish()).succeedsWithin(PATIENCE);
+            assertThat(operations.finish()).succeedsWithin(TIMEOUT);
             assertThat((Object) operations.execute(report.again())).isEqualTo("refunded");
         }
     }
@@ -159,7 +159,7 @@ class TransactionsTests {
     record Refunded(long cents) {}
 
     @Test
-    void aCodecReadsAPartOfAnArrayAndTellsKindsApart() throws Exception {
+    void codecReadsArraySliceAndDistinguishesTypes() throws Exception {
         PayloadCodec codec = new JsonPayloadCodec(JsonMapper.shared());
         Body body = Body.of("--{\"seat\":\"A-12\"}".getBytes(UTF_8), 2, 15);
 

@@ -44,7 +44,7 @@ class ShopWithTestKit {
     }
 
     @Test
-    void aSeatThatAnotherInstanceHoldsIsNotSold(OtherInstance other) {
+    void seatHeldByAnotherInstanceIsNotSold(OtherInstance other) {
         other.holds("seat", "A1");
 
         assertThatExceptionOfType(LockNotAcquiredException.class).isThrownBy(() -> shop.sell("A1"));
@@ -52,7 +52,7 @@ class ShopWithTestKit {
     }
 
     @Test
-    void aCrashedChargeIsRefunded() {
+    void crashedChargeIsRefunded() {
         crashes.crashAfter("charge", () -> shop.charge(Order.withId("1")));
         assertThat(shop.events()).doesNotContain("refunded 1");
 

@@ -1,0 +1,55 @@
+package io.coordination.benchmarks.report;
+
+import io.coordination.benchmarks.report.Rounds.Measurements;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/** The measurements of several subjects under one setting. */
+public final class ComparisonResult {
+
+    static final List<String> COLUMNS =
+            List.of("", "ns per operation", "times the reference", "ns more than the reference", "bytes per operation");
+
+    private final List<Subject> subjects;
+    private final Map<Subject, Measurements> measured;
+
+    ComparisonResult(List<Subject> subjects, Map<Subject, Measurements> measured) {
+        this.subjects = subjects;
+        this.measured = measured;
+    }
+
+    /** Returns a subject's throughput as a fraction of its reference's throughput. Higher is better. */
+    public Spread throughput(Subject subject) {
+        return Spread.ofPairs(of(reference(subject)).nanos, of(subject).nanos, (referenceNanos, subjectNanos) -> referenceNanos / subjectNanos);
+    }
+
+    List<List<String>> rows() {
+        List<List<String>> rows = new ArrayList<>();
+        for (Subject subject : subjects) {
+            Measurements measurements = of(subject);
+            Measurements reference = of(reference(subject));
+            rows.add(List.of(
+                    subject.label(),
+                    Spread.of(measurements.nanos).format(),
+                    Spread.ofPairs(measurements.nanos, reference.nanos, (subjectNanos, referenceNanos) -> subjectNanos / referenceNanos)
+                            .format(),
+                    Spread.ofPairs(measurements.nanos, reference.nanos, (subjectNanos, referenceNanos) -> subjectNanos - referenceNanos)
+                            .format(),
+                    Spread.number(Spread.of(measurements.bytes).median())));
+        }
+        return rows;
+    }
+
+    private Measurements of(Subject subject) {
+        return Objects.requireNonNull(measured.get(subject), () -> subject + " was not measured");
+    }
+
+    private Subject reference(Subject subject) {
+        return subjects.stream()
+                .filter(other -> other.method().equals(subject.reference()))
+                .findFirst()
+                .orElseThrow();
+    }
+}

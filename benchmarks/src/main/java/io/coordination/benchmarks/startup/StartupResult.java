@@ -1,0 +1,59 @@
+package io.coordination.benchmarks.startup;
+
+import java.lang.management.ManagementFactory;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
+
+/**
+ * The result of one application start, which the application's JVM prints and the measuring JVM parses.
+ *
+ * @param millis the time from the start of the JVM until the application was ready
+ * @param cpuMillis the CPU time of all threads until then
+ * @param threads the names of the threads
+ */
+record StartupResult(double millis, double cpuMillis, List<String> threads) {
+
+    @SuppressWarnings("try") // The context is declared only so that it is closed
+    static void run(Class<?> application) {
+        try (ConfigurableApplicationContext context = new SpringApplicationBuilder(application)
+                .web(WebApplicationType.NONE)
+                .properties("spring.main.banner-mode=off", "logging.level.root=warn", "coordination.store=local")
+                .run()) {
+            long ready = System.currentTimeMillis();
+            long started = ManagementFactory.getRuntimeMXBean().getStartTime();
+            String threads = Thread.getAllStackTraces().keySet().stream()
+                    .map(Thread::getName)
+                    .sorted()
+                    .collect(Collectors.joining(","));
+            System.out.println("ready-millis=" + (ready - started));
+            System.out.println("cpu-millis=" + processorMillis());
+            System.out.println("threads=" + threads);
+        }
+    }
+
+    static StartupResult read(String output) {
+        return new StartupResult(
+                Double.parseDouble(value(output, "ready-millis=")),
+                Double.parseDouble(value(output, "cpu-millis=")),
+                List.of(value(output, "threads=").split(",", -1)));
+    }
+
+    private static String value(String output, String key) {
+        return output.lines()
+                .filter(line -> line.startsWith(key))
+                .map(line -> line.substring(key.length()))
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("No " + key + " in:\n" + output));
+    }
+
+    private static long processorMillis() {
+        var system = ManagementFactory.getOperatingSystemMXBean();
+        return system instanceof com.sun.management.OperatingSystemMXBean process
+                ? TimeUnit.NANOSECONDS.toMillis(process.getProcessCpuTime())
+                : 0;
+    }
+}

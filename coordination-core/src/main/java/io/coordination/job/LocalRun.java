@@ -1,0 +1,91 @@
+package io.coordination.job;
+
+import io.coordination.job.JobRun.Outcome;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/** A claim of this instance, from its start until its end has been stored. Performs no I/O and is not thread-safe. */
+final class LocalRun {
+
+    final Claim claim;
+
+    private final JobSettings settings;
+    private final Hold hold;
+    private final long startedAt;
+    private boolean mayHaveLocked;
+    private boolean hasEnded;
+
+    /** The result, or null while the job is running and if the tick remains due. */
+    private @Nullable JobRun result;
+
+    LocalRun(Claim claim, JobSettings settings, Hold hold, Now now) {
+        this.claim = claim;
+        this.settings = settings;
+        this.hold = hold;
+        this.startedAt = now.nanos();
+    }
+
+    /** Whether this instance still sends heartbeats for the run. */
+    boolean sendsHeartbeats(Now now) {
+        return !hold.endsRun() || now.nanos() - startedAt < hold.maximum().toNanos();
+    }
+
+    void end(Outcome outcome, @Nullable Throwable failure, Now now) {
+        Instant end = claim.startedAt().plusMillis((now.nanos() - startedAt) / 1_000_000);
+        result = claim.run(
+                end, outcome, failure == null ? null : failure.getClass().getName());
+        mayHaveLocked = outcome != Outcome.SKIPPED;
+        hasEnded = true;
+    }
+
+    /** Releases the tick without running the job. */
+    void withdraw(Ending reason) {
+        mayHaveLocked = reason != Ending.NotRun.LOCK_BUSY;
+        hasEnded = true;
+    }
+
+    boolean hasEnded() {
+        return hasEnded;
+    }
+
+    /**
+     * Whether a busy lock causes the tick to be skipped. The lock may be held by an instance of version 0.2 that is
+     * running the same tick.
+     */
+    boolean isSkippedByBusyLock(JobState state, Now now) {
+        JobTick tick = claim.tick();
+        if (tick.attempt() > 1 || tick.cause() == JobTick.Cause.CATCH_UP) {
+            return false;
+        }
+        boolean mayBeLeftOver = settings.catchUp() > 0 && now.time().isBefore(state.lockLingersUntil());
+        return tick.cause() == JobTick.Cause.MANUAL
+                || (claim.schedule().startsWith(Claim.CRON) && !settings.waitsForLock() && !mayBeLeftOver);
+    }
+
+    /** Whether the end of the run is still missing from the given state. */
+    boolean isUnrecordedIn(JobState state) {
+        // A recorded crash may be this very outcome
+        boolean replacesCrash = result != null && result.outcome() != Outcome.CRASHED;
+        return replacesCrash ? state.awaitsEndOf(claim) : claim.isSameAs(state.running());
+    }
+
+    JobState recordEndIn(JobState state, Now now) {
+        JobState next = result == null ? state.withRunning(null) : state.after(claim, result, settings);
+        if (result != null && mayHaveLocked) {
+            next = next.withHeldUntil(claim.startedAt().plus(hold.minimum()));
+        }
+        // The release of the lock may not have reached the store
+        return mayHaveLocked ? next.withLingeringLock(now.time().plus(settings.lease())) : next;
+    }
+
+    /** Returns the history line that accompanies {@link #recordEndIn}, or an empty string if there is none. */
+    String history(JobState state) {
+        if (result == null) {
+            return "";
+        }
+        boolean repeats = result.outcome() == Outcome.SKIPPED
+                && state.wasSkipped()
+                && claim.tick().cause() != JobTick.Cause.MANUAL;
+        return repeats ? "" : JobText.of(result);
+    }
+}

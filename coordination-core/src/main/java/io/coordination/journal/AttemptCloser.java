@@ -1,0 +1,165 @@
+package io.coordination.journal;
+
+import io.coordination.runtime.SanitizingLogger;
+import io.coordination.runtime.SerialTask;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+
+/**
+ * Performs the final write for each attempt that has ended in this process. It retries indefinitely, because no other
+ * instance touches the attempts of a live owner. The backlog is bounded, because no attempt begins while the journal is
+ * unavailable. Thread-safe.
+ */
+final class AttemptCloser {
+
+    private static final Logger log = SanitizingLogger.named("io.coordination.operation");
+
+    /** No caller waits for a successful attempt to be closed, so these writes are batched to save commits. */
+    private static final Duration DELAY = Duration.ofMillis(100);
+
+    private static final int BATCH_SIZE = 500;
+
+    /** Beyond this limit, callers close their attempts themselves. */
+    private static final int MAXIMUM_WAITING = 10_000;
+
+    private record Success(String attempt, List<Change> changes) {}
+
+    private final JournalContext context;
+    private final Owner owner;
+    private final LateSteps lateSteps;
+    private final Runnable recoverNow;
+    private final BlockingQueue<Success> successes = new LinkedBlockingQueue<>(MAXIMUM_WAITING);
+    private final Queue<Runnable> pendingRetries = new ConcurrentLinkedQueue<>();
+    private final SerialTask writeTask;
+    private final SerialTask retryTask;
+
+    AttemptCloser(JournalContext context, Owner owner, Runnable recoverNow) {
+        this.context = context;
+        this.owner = owner;
+        this.lateSteps = new LateSteps(context, owner);
+        this.recoverNow = recoverNow;
+        this.writeTask = context.task("The cleanup of durable operations", this::writeSuccesses);
+        this.retryTask = context.task("The closing of a durable operation", this::retry);
+    }
+
+    /** @param success a verdict that has yet to be written, or null if there is none */
+    void close(RunningAttempt attempt, @Nullable End success) {
+        if (!attempt.queryState(Attempt::hasBegun)) {
+            // If an unconfirmed intent is committed later, recovery finds it
+            owner.leave(attempt.id);
+            return;
+        }
+        runOrRetry(attempt, () -> closeNow(attempt, success));
+    }
+
+    private void runOrRetry(RunningAttempt attempt, Runnable closing) {
+        try {
+            closing.run();
+        } catch (RuntimeException | Error failure) {
+            log.debug("Closing the operation {} failed and will be retried", attempt.operationId(), failure);
+            pendingRetries.add(closing);
+            retryTask.requestAfter(DELAY);
+        }
+    }
+
+    private void closeNow(RunningAttempt attempt, @Nullable End success) {
+        if (success != null) {
+            attempt.succeed(success);
+            if (!attempt.queryState(Attempt::isDecided)) {
+                throw attempt.notCommittedError(null);
+            }
+            if (attempt.queryState(Attempt::isTakenOver)) {
+                log.warn(
+                        "The operation {} is undone although its caller's transaction was committed:" + " an instance took it over first.",
+                        attempt.operationId());
+            }
+        }
+        if (attempt.queryState(Attempt::needsReadBeforeClose)) {
+            attempt.resolveVerdict();
+        }
+        Attempt.Closing closing = attempt.queryState(Attempt::close);
+        if (closing instanceof Attempt.Closing.Write write) {
+            if (attempt.queryState(Attempt::verdict) == Attempt.Verdict.SUCCESS
+                    && successes.offer(new Success(attempt.id, write.changes()))) {
+                writeTask.requestAfter(DELAY);
+                return;
+            }
+            context.journal().get().write(write.changes());
+            owner.leave(attempt.id);
+            return;
+        }
+        if (closing instanceof Attempt.Closing.Release release) {
+            owner.release(attempt.rootId(), release.aborts(), attempt.problem());
+        }
+        owner.leave(attempt.id);
+        if (closing instanceof Attempt.Closing.Repeat repeat && !repeat.steps().isEmpty()) {
+            runOrRetry(attempt, () -> repeat(attempt, repeat.steps()));
+        } else {
+            recoverNow.run();
+        }
+    }
+
+    private void repeat(RunningAttempt attempt, List<Attempt.LateStep> steps) {
+        if (lateSteps.write(attempt, steps)) {
+            recoverNow.run();
+        } else {
+            pendingRetries.add(() -> repeat(attempt, steps));
+            retryTask.requestAfter(context.settings().pollInterval());
+        }
+    }
+
+    private void retry() {
+        RuntimeException lastFailure = null;
+        for (int remaining = pendingRetries.size(); remaining > 0; remaining--) {
+            Runnable closing = pendingRetries.remove();
+            try {
+                closing.run();
+            } catch (RuntimeException failure) {
+                pendingRetries.add(closing);
+                lastFailure = failure;
+            }
+        }
+        if (lastFailure != null) {
+            throw lastFailure;
+        }
+    }
+
+    /** If a write fails, recovery finds and closes the attempts. */
+    private void writeSuccesses() {
+        List<Success> batch = new ArrayList<>();
+        while (successes.drainTo(batch, BATCH_SIZE) > 0) {
+            try {
+                context.journal()
+                        .get()
+                        .write(batch.stream()
+                                .flatMap(success -> success.changes().stream())
+                                .toList());
+            } finally {
+                batch.forEach(success -> owner.leave(success.attempt()));
+            }
+            if (batch.size() < BATCH_SIZE) {
+                return;
+            }
+            batch.clear();
+        }
+    }
+
+    CompletableFuture<?> flush() {
+        return successes.isEmpty()
+                ? CompletableFuture.completedFuture(true)
+                : CompletableFuture.runAsync(this::writeSuccesses, context.workers());
+    }
+
+    void close() {
+        Object unused = writeTask.stop();
+        unused = retryTask.stop();
+    }
+}

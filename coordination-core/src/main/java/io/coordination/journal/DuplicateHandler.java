@@ -1,0 +1,120 @@
+package io.coordination.journal;
+
+import io.coordination.operation.InterceptedCall;
+import io.coordination.operation.OperationInterceptor;
+import io.coordination.operation.WhenDuplicate;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CancellationException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Commits the intent of a call unless an earlier call has the same id. In that case, it returns the stored result,
+ * waits for that result, or rejects the call.
+ */
+record DuplicateHandler(InterceptedCall call, Definition definition, RunningAttempt attempt, JournalComponents parts) {
+
+    private static final Duration INITIAL_BACKOFF = Duration.ofMillis(10);
+    private static final Duration MAX_BACKOFF = Duration.ofMillis(250);
+
+    /** Returns null if the body may run. */
+    OperationInterceptor.@Nullable Result begin(Intent intent) throws InterruptedException {
+        while (true) {
+            String former = intent.hasId() ? stepWithFormerId(intent) : null;
+            String holder = former == null ? attempt.begin(intent) : former;
+            if (holder == null) {
+                return null;
+            }
+            StoredStep succeededStep = await(holder, intent);
+            if (succeededStep != null) {
+                return resultOf(succeededStep);
+            }
+        }
+    }
+
+    /** Finds a step stored under a former name. The id of an annotated operation is prefixed with its name. */
+    private @Nullable String stepWithFormerId(Intent intent) {
+        String id = intent.operationId();
+        boolean hasName = id.startsWith(intent.name() + ":");
+        return definition.formerNames().stream()
+                .map(name -> parts.journal()
+                        .stepWithId(
+                                name,
+                                hasName ? name + id.substring(intent.name().length()) : id))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Returns the step once it has succeeded, or null once it has released the id. */
+    private @Nullable StoredStep await(String holder, Intent intent) throws InterruptedException {
+        Duration backoff = INITIAL_BACKOFF;
+        while (true) {
+            if (call.context().isCancelled()) {
+                throw new CancellationException(
+                        "The operation " + call.id() + " was cancelled while it waited for an earlier call.");
+            }
+            StoredAttempt other = parts.context().read(Intent.attemptOf(holder));
+            StoredAttempt.DuplicateOutcome status = other.duplicateOutcome(holder, intent.fingerprint());
+            if (status == StoredAttempt.DuplicateOutcome.FREE) {
+                return null;
+            }
+            if (status == StoredAttempt.DuplicateOutcome.OTHER_ARGUMENTS) {
+                throw new DurableOperationException(
+                        DurableOperationException.Reason.OTHER_ARGUMENTS,
+                        "The id " + call.id() + " belongs to a call with other arguments." + " Pass the same arguments, or use a different id.",
+                        null);
+            }
+            if (status == StoredAttempt.DuplicateOutcome.RESULT || attempt.hasSucceeded(holder)) {
+                return other.step(holder);
+            }
+            if (!isFreedByRecovery(other)) {
+                if (call.options().whenDuplicate() != WhenDuplicate.JOIN
+                        || Intent.attemptOf(holder).equals(attempt.id)) {
+                    throw call.duplicate(
+                            "The operation " + call.id() + " was refused: a call with this id is still in progress." + " Retry later, or set whenDuplicate to JOIN.");
+                }
+                parts.context().sleep(backoff);
+                backoff = Collections.min(List.of(backoff.multipliedBy(2), MAX_BACKOFF));
+            }
+        }
+    }
+
+    /** Recovers the attempt directly, because background recovery may be waiting for the turn that the caller holds. */
+    private boolean isFreedByRecovery(StoredAttempt other) throws InterruptedException {
+        if (!other.isOpen()) {
+            // A paused owner inserted this step after the takeover, and its body never ran
+            parts.journal()
+                    .write(other.steps().stream()
+                            .filter(step -> step.progress().state() == Progress.State.NESTED)
+                            .map(step -> new Change(step.intent(), Change.Kind.DELETE))
+                            .toList());
+            return true;
+        }
+        boolean isClosed = !other.isWaiting()
+                && parts.owner().isOrphan(other)
+                && parts.recovery().recoverFor(call.context(), other);
+        String problem = other.root().progress().problem();
+        if (!isClosed && !problem.isEmpty()) {
+            throw Takeover.unfinished(
+                    "The id " + call.id(), other.root().intent().operationId(), problem);
+        }
+        return isClosed;
+    }
+
+    private OperationInterceptor.Result resultOf(StoredStep step) {
+        End end = step.end();
+        try {
+            Object value = definition.readResult(end == null ? "" : end.result());
+            parts.owner().storedResults.increment();
+            return new OperationInterceptor.Result(value, null);
+        } catch (RuntimeException ex) {
+            throw new DurableOperationException(
+                    DurableOperationException.Reason.UNREADABLE_RESULT,
+                    "The operation " + call.id() + " has already succeeded and does not run again." + " Its stored result must be readable as " + definition.resultType().getTypeName() + ". Keep that type readable for as long as results are retained.",
+                    ex);
+        }
+    }
+}

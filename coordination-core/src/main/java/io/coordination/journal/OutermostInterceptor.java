@@ -1,0 +1,213 @@
+package io.coordination.journal;
+
+import io.coordination.operation.InterceptedCall;
+import io.coordination.runtime.InterruptibleThread;
+import io.coordination.runtime.SanitizingLogger;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+
+/**
+ * Writes the verdict when the outermost operation ends. That operation need not be durable itself; it serves as the
+ * root of the durable operations nested in it.
+ */
+final class OutermostInterceptor implements Journaled {
+
+    private static final Logger log = SanitizingLogger.named("io.coordination.operation");
+    private static final Duration RETRY_DELAY = Duration.ofMillis(100);
+
+    private final InterceptedCall call;
+    private final Function<@Nullable Object, String> toJson;
+    private final JournalComponents parts;
+    private final RunningAttempt attempt;
+    private final ReentrantLock beginLock = new ReentrantLock();
+
+    /** The transaction begun by the body, if it contains the verdict. */
+    private Journal.@Nullable Transaction ownTransaction;
+
+    private @Nullable Object committedValue;
+
+    /** The verdict to write after the commit of a transaction that cannot contain it. */
+    private @Nullable End deferredSuccess;
+
+    /** @param toJson returns an empty string if the result is not stored */
+    OutermostInterceptor(InterceptedCall call, Function<@Nullable Object, String> toJson, JournalComponents parts) {
+        this.call = call;
+        this.toJson = toJson;
+        this.parts = parts;
+        this.attempt = new RunningAttempt(parts.context(), parts.owner(), parts.definitions(), call.id());
+    }
+
+    @Override
+    public RunningAttempt attempt() {
+        return attempt;
+    }
+
+    /** Commits a root without a rollback, unless the attempt already has a root. */
+    void beginAsPlainRoot() {
+        beginLock.lock();
+        try {
+            if (!attempt.queryState(Attempt::hasBegun)) {
+                String id = attempt.rootId();
+                String key = Objects.requireNonNullElse(call.operation().key(), "");
+                Object unused = attempt.begin(new Intent(
+                        id,
+                        id,
+                        call.operation().name(),
+                        call.id(),
+                        false,
+                        key,
+                        attempt.locks.of(call.context()),
+                        "",
+                        "",
+                        false,
+                        Duration.ZERO));
+            }
+        } finally {
+            beginLock.unlock();
+        }
+    }
+
+    /** A retry must not run if the earlier try may have succeeded. */
+    @Override
+    public @Nullable Result beforeBody() {
+        if (attempt.queryState(Attempt::verdict) != Attempt.Verdict.OPEN) {
+            throw attempt.notCommittedError(null);
+        }
+        return null;
+    }
+
+    @Override
+    public void succeedIn(Journal.Transaction transaction, @Nullable Object result) {
+        if (ownTransaction != null || !attempt.queryState(Attempt::hasBegun)) {
+            return;
+        }
+        String json = toJson.apply(result);
+        if (!call.beginCommit()) {
+            throw call.context().cancellation() instanceof RuntimeException cancellation
+                    ? cancellation
+                    : new CancellationException("The operation " + call.id() + " was cancelled before its commit.");
+        }
+        ownTransaction = transaction;
+        committedValue = result;
+        transaction.beforeCommit(attempt::ensureNotAborted);
+        attempt.succeedWithCommit(transaction, attempt.success(json));
+    }
+
+    @Override
+    public Result afterBody(Result result) {
+        if (!attempt.queryState(Attempt::hasBegun)) {
+            return result;
+        }
+        Journal.Transaction own = ownTransaction;
+        ownTransaction = null;
+        try {
+            return own == null ? succeed(result) : own.isCompleting() ? afterOwnTransaction(result) : result;
+        } catch (RuntimeException | Error failure) {
+            return new Result(null, failure);
+        }
+    }
+
+    private Result succeed(Result result) {
+        Journal.Transaction enclosing = call.isAsync() ? null : parts.journal().transaction();
+        if (enclosing != null) {
+            // Check again before the commit, because the caller may catch our exception
+            enclosing.beforeCommit(attempt::ensureNotAborted);
+        }
+        if (result.failure() != null || call.context().isCancelled()) {
+            return result;
+        }
+        String json = toJson.apply(result.value());
+        if (!call.beginCommit()) {
+            return result;
+        }
+        End success = attempt.success(json);
+        if (enclosing != null && enclosing.canWrite()) {
+            attempt.succeedIn(enclosing, success);
+        } else if (call.isInTransaction()) {
+            deferredSuccess = success;
+        } else {
+            succeedWithoutTransaction(success);
+        }
+        return result;
+    }
+
+    /** Retries until the operation's deadline, so that the operation survives a short outage. */
+    private void succeedWithoutTransaction(End success) {
+        Duration limit =
+                call.context().remaining().orElse(parts.context().settings().lease());
+        long deadline = parts.context().time().nanos() + limit.toNanos();
+        Exception lastFailure = null;
+        while (true) {
+            try {
+                attempt.succeed(success);
+            } catch (RuntimeException failure) {
+                lastFailure = failure;
+            }
+            if (attempt.queryState(Attempt::verdict) == Attempt.Verdict.SUCCESS) {
+                return;
+            }
+            if (attempt.queryState(Attempt::isDecided) || parts.context().time().nanos() >= deadline || !pause()) {
+                throw attempt.notCommittedError(lastFailure);
+            }
+        }
+    }
+
+    private boolean pause() {
+        try {
+            parts.context().sleep(RETRY_DELAY);
+            return true;
+        } catch (InterruptedException interrupted) {
+            InterruptibleThread.interruptAgain();
+            return false;
+        }
+    }
+
+    /** The verdict in the journal decides the result, regardless of what the commit returned or threw. */
+    private Result afterOwnTransaction(Result result) {
+        try {
+            attempt.resolveVerdict();
+        } catch (RuntimeException journalFailure) {
+            throw attempt.notCommittedError(Objects.requireNonNullElse(result.failure(), journalFailure));
+        }
+        Attempt.Verdict verdict = attempt.queryState(Attempt::verdict);
+        if (verdict == Attempt.Verdict.SUCCESS) {
+            if (result.failure() == null) {
+                return result;
+            }
+            log.warn(
+                    "The operation {} has succeeded, because its transaction was committed before this" + " failure",
+                    call.id(),
+                    result.failure());
+            return new Result(committedValue, null);
+        }
+        if (verdict != Attempt.Verdict.OPEN) {
+            throw result.failure() instanceof DurableOperationException durableFailure ? durableFailure : attempt.notCommittedError(result.failure());
+        }
+        if (result.failure() == null) {
+            throw new DurableOperationException(
+                    DurableOperationException.Reason.ABORTED,
+                    "The operation " + call.id() + " is undone because its transaction was rolled back." + " Throw an exception to report the reason to the caller.",
+                    null);
+        }
+        return result;
+    }
+
+    @Override
+    public void ended() {
+        try {
+            parts.closings().close(attempt, deferredSuccess != null && call.hasSucceeded() ? deferredSuccess : null);
+        } finally {
+            attempt.locks.release();
+        }
+    }
+
+    @Override
+    public String attemptId() {
+        return attempt.rootId();
+    }
+}

@@ -1,0 +1,77 @@
+package io.coordination.journal;
+
+import io.coordination.runtime.LogText;
+import io.coordination.runtime.RunningBody;
+import io.coordination.time.Scheduler;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Monitors the rollback running on the calling thread until closed. It reports a timeout and breaks a possible
+ * deadlock: callers that wait for locks inside their transactions can hold all connections, while the rollback holds a
+ * lock and needs a connection. Those callers may be waiting for a rollback on another instance with the same problem,
+ * so the waiters of all guarded locks are refused.
+ */
+final class RollbackWatchdog implements AutoCloseable {
+
+    /** A pool that is merely busy will have served the rollback within this time. */
+    private static final Duration REFUSAL_DELAY = Duration.ofSeconds(1);
+
+    /** The check repeats, because other callers may take the freed connections first and then also wait for a lock. */
+    private static final Duration REFUSAL_INTERVAL = Duration.ofMillis(50);
+
+    private final RunningBody running = new RunningBody();
+
+    private final JournalContext context;
+    private final Owner owner;
+    private final Intent step;
+    private final Scheduler.Scheduled timeout;
+    private volatile Scheduler.@Nullable Scheduled check;
+    private volatile boolean isClosed;
+    private volatile long attempts = -1;
+
+    /** @param onTimeout called with a description of the problem, on another thread */
+    RollbackWatchdog(JournalContext context, Owner owner, Intent step, BiConsumer<RunningBody, String> onTimeout) {
+        this.context = context;
+        this.owner = owner;
+        this.step = step;
+        String problem = "The rollback of \"" + step.name() + "\" has not ended within " + step.rollbackTimeout() + ".";
+        this.timeout = context.after(step.rollbackTimeout(), () -> onTimeout.accept(running, problem));
+        this.check = context.after(REFUSAL_DELAY, this::freeConnections);
+    }
+
+    private void freeConnections() {
+        long previous = attempts;
+        attempts = owner.attemptsBegun();
+        // As long as new operations are starting, connections are still being released
+        if (attempts == previous && !owner.waitersInTransactions.isEmpty() && waitsForConnection()) {
+            String reason =
+                    "This caller waited within a transaction, while the rollback of " + LogText.of(step.operationId())
+                            + " waited for a connection of the exhausted pool. Try again, and take the lock before the transaction.";
+            owner.waitersInTransactions.forEach(refuse -> refuse.accept(reason));
+        }
+        if (!isClosed) {
+            check = context.after(REFUSAL_INTERVAL, this::freeConnections);
+        }
+    }
+
+    private boolean waitsForConnection() {
+        Throwable stack = running.stack();
+        return stack != null
+                && Arrays.stream(stack.getStackTrace())
+                        .anyMatch(frame -> frame.getMethodName().equals("getConnection"));
+    }
+
+    @Override
+    public void close() {
+        isClosed = true;
+        running.leave();
+        timeout.cancel();
+        Scheduler.Scheduled next = check;
+        if (next != null) {
+            next.cancel();
+        }
+    }
+}

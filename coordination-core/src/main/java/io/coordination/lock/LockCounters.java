@@ -1,0 +1,85 @@
+package io.coordination.lock;
+
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+
+/** Counts the waiters and resources of a manager, and rejects acquisitions that exceed its limits. */
+final class LockCounters {
+
+    private final int maximumWaiting;
+    private final int maximumResources;
+    private final AtomicInteger waiting = new AtomicInteger();
+    private final AtomicInteger entries = new AtomicInteger();
+    private final Queue<CompletableFuture<@Nullable Void>> awaitingIdle = new ConcurrentLinkedQueue<>();
+    private volatile boolean shuttingDown;
+
+    LockCounters(int maximumWaiting, int maximumResources) {
+        this.maximumWaiting = maximumWaiting;
+        this.maximumResources = maximumResources;
+    }
+
+    /**
+     * Returns the reason why an acquisition is rejected, or null if it is accepted. An accepted acquisition is counted
+     * until it is settled.
+     */
+    @Nullable
+    Refusal admit() {
+        if (shuttingDown) {
+            return Refusal.SHUT_DOWN;
+        }
+        if (!hasResourceCapacity()) {
+            return Refusal.FULL;
+        }
+        if (waiting.incrementAndGet() > maximumWaiting) {
+            waiting.decrementAndGet();
+            return Refusal.FULL;
+        }
+        return null;
+    }
+
+    boolean hasResourceCapacity() {
+        return entries.get() < maximumResources;
+    }
+
+    void settled() {
+        waiting.decrementAndGet();
+    }
+
+    void entryAdded() {
+        entries.incrementAndGet();
+    }
+
+    void entryRemoved() {
+        if (entries.decrementAndGet() == 0) {
+            notifyIdle();
+        }
+    }
+
+    private void notifyIdle() {
+        for (CompletableFuture<?> next = awaitingIdle.poll(); next != null; next = awaitingIdle.poll()) {
+            next.complete(null);
+        }
+    }
+
+    boolean isShuttingDown() {
+        return shuttingDown;
+    }
+
+    /** Returns a future that completes when no lock is held or awaited. */
+    CompletableFuture<@Nullable Void> whenIdle() {
+        CompletableFuture<@Nullable Void> idle = new CompletableFuture<>();
+        awaitingIdle.add(idle);
+        if (entries.get() == 0) {
+            notifyIdle();
+        }
+        return idle;
+    }
+
+    /** Rejects all later acquisitions. */
+    void shutDown() {
+        shuttingDown = true;
+    }
+}

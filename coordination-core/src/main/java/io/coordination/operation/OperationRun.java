@@ -1,0 +1,409 @@
+package io.coordination.operation;
+
+import io.coordination.operation.RollbackContext.Reason;
+import io.coordination.operation.RollbackStack.Compensation;
+import io.coordination.time.Alarm;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tracks an operation from the start of its turn. A pure state machine: it receives events and returns the next action.
+ * An outcome never changes once decided, and nothing is rolled back while the body is running.
+ */
+final class OperationRun {
+
+    /** Timer-driven actions that can become due in addition to the next step. */
+    enum DueAction {
+        TELL,
+        STOP_BODY,
+        STOP_ROLLBACK,
+        ABANDON
+    }
+
+    private enum Phase {
+        BODY,
+        PAUSE,
+        /** The body has exited, and nested operations are still running. */
+        NESTED,
+        /** The caller has been notified, and the outcome of its transaction determines the next step. */
+        TRANSACTION,
+        UNDO,
+        UNDO_PAUSE,
+        END
+    }
+
+    private final Turn turn;
+    private final OperationOptions options;
+
+    long begunAt;
+    /** The time at which the body times out. */
+    long bodyDeadline = Alarm.NEVER;
+
+    int attempt;
+    BodyOutcome body = BodyOutcome.NOT_STARTED;
+
+    @Nullable
+    Object result;
+
+    @Nullable
+    Throwable failure;
+
+    boolean isCallerNotified;
+
+    final RollbackStack rollbackStack = new RollbackStack();
+
+    private Phase phase = Phase.BODY;
+    private long bodyExitedAt = -1;
+    private @Nullable Throwable bodyFailure;
+    private @Nullable OperationOutcome outcome;
+    /** The time at which a body or rollback that was asked to stop is considered abandoned. */
+    private long abandonAt = Alarm.NEVER;
+
+    /** Whether the attempt is recording its success in a journal, in which case the journal decides the outcome. */
+    private boolean isCommitting;
+
+    private boolean abandoned;
+    private boolean isInTransaction;
+    private boolean hasLease;
+    /** The failure that invalidated an earlier success; null if there is none. */
+    private @Nullable Throwable lateFailure;
+
+    private Reason reason = Reason.FAILED;
+    private boolean retriesAfterUndo;
+
+    OperationRun(Turn turn) {
+        this.turn = turn;
+        this.options = turn.options;
+    }
+
+    /**
+     * Starts the turn. A nested operation times out no later than {@code outerDeadline}, the deadline of the outer operation.
+     */
+    Step begin(long now, long outerDeadline) {
+        begunAt = now;
+        bodyDeadline = Math.min(outerDeadline, Alarm.after(now, options.timeout()));
+        bodyDeadline = Math.min(bodyDeadline, Alarm.after(turn.submittedAt, options.deadline()));
+        return nextAttempt();
+    }
+
+    private Step nextAttempt() {
+        phase = Phase.BODY;
+        attempt++;
+        return new Step.Attempt(attempt);
+    }
+
+    /**
+     * Records that the body has exited. If it was never {@code reached}, there is nothing to undo. Further calls have
+     * no effect.
+     */
+    Step bodyExited(int attemptNumber, boolean reached, @Nullable Object returned, @Nullable Throwable thrown, long now) {
+        if (phase != Phase.BODY || attemptNumber != attempt) {
+            return new Step.Nothing();
+        }
+        bodyExitedAt = now;
+        isCommitting = false;
+        bodyFailure = thrown;
+        result = returned;
+        if (reached) {
+            body = thrown == null ? BodyOutcome.SUCCEEDED : BodyOutcome.FAILED;
+        }
+        phase = Phase.NESTED;
+        return nestedExited(now);
+    }
+
+    Step nestedExited(long now) {
+        if (phase != Phase.NESTED) {
+            return new Step.Nothing();
+        }
+        // The body does not wait for the transaction of a nested operation.
+        if (turn.hasNested(other -> !other.awaitsTransaction)) {
+            return new Step.AwaitNested();
+        }
+        abandoned = false;
+        abandonAt = Alarm.NEVER;
+        Throwable thrown = bodyFailure;
+        if (outcome != null) {
+            if (thrown != null && failure != null && thrown != failure && !(thrown instanceof InterruptedException)) {
+                failure.addSuppressed(thrown);
+            }
+            return conclude(stopReason(), now);
+        }
+        if (thrown == null) {
+            outcome = OperationOutcome.SUCCEEDED;
+            return conclude(Reason.OUTER_FAILED, now);
+        }
+        if (mayRetry(now)) {
+            // Nested operations are rolled back with the failed attempt, so that the next attempt starts from the same
+            // state.
+            retriesAfterUndo = true;
+            reason = Reason.OUTER_FAILED;
+            return nextUndo(now);
+        }
+        outcome = OperationOutcome.FAILED;
+        failure = thrown;
+        return conclude(Reason.FAILED, now);
+    }
+
+    private Reason stopReason() {
+        return outcome == OperationOutcome.TIMED_OUT ? Reason.TIMED_OUT : Reason.CANCELLED;
+    }
+
+    private boolean mayRetry(long now) {
+        return attempt <= options.retries()
+                && body != BodyOutcome.NOT_STARTED
+                && now + options.backoffNanos(attempt) < bodyDeadline;
+    }
+
+    /**
+     * Defers the rollback until the caller's transaction has ended, because that transaction could roll back the
+     * rollback itself. The key is released only when the changes are visible to other operations.
+     */
+    private Step conclude(Reason cause, long now) {
+        reason = cause;
+        boolean holdsKeyOrLease = hasLease || turn.key != null || !turn.keys.isEmpty();
+        if (isInTransaction && (holdsKeyOrLease || mayBeUndone() || turn.hasNested(other -> other.awaitsTransaction))) {
+            phase = Phase.TRANSACTION;
+            return new Step.Nothing();
+        }
+        if (hasSucceeded()) {
+            return end(now);
+        }
+        retriesAfterUndo = false;
+        if (turn.operation.rollback() != null && body != BodyOutcome.NOT_STARTED) {
+            add(new Compensation(turn, body, result));
+        }
+        return nextUndo(now);
+    }
+
+    private boolean mayBeUndone() {
+        return turn.operation.rollback() != null || !rollbackStack.compensations.isEmpty();
+    }
+
+    void joinTransaction(boolean underLease) {
+        isInTransaction = true;
+        hasLease = underLease;
+    }
+
+    Step leaveTransaction(long now) {
+        isInTransaction = false;
+        return phase == Phase.TRANSACTION ? conclude(reason, now) : new Step.Nothing();
+    }
+
+    /**
+     * Records that the transaction was rolled back or the outer operation failed. A successful body is then undone
+     * after the transaction ends.
+     */
+    void invalidateSuccess(Throwable cause) {
+        if (phase == Phase.TRANSACTION && hasSucceeded()) {
+            lateFailure = cause;
+        }
+    }
+
+    boolean awaitsTransaction() {
+        return phase == Phase.TRANSACTION;
+    }
+
+    /** Whether the operation succeeded and the success has not been invalidated. */
+    boolean hasSucceeded() {
+        return outcome == OperationOutcome.SUCCEEDED && lateFailure == null;
+    }
+
+    Step pauseElapsed(long now) {
+        if (phase == Phase.UNDO_PAUSE) {
+            return tryUndo();
+        }
+        if (phase != Phase.PAUSE) {
+            return new Step.Nothing();
+        }
+        if (outcome != null) {
+            return conclude(stopReason(), now);
+        }
+        bodyFailure = null;
+        return nextAttempt();
+    }
+
+    private Step nextUndo(long now) {
+        if (rollbackStack.next(now)) {
+            return tryUndo();
+        }
+        if (!retriesAfterUndo) {
+            return end(now);
+        }
+        retriesAfterUndo = false;
+        phase = Phase.PAUSE;
+        return outcome != null ? pauseElapsed(now) : new Step.Pause(now + options.backoffNanos(attempt), true);
+    }
+
+    private Step tryUndo() {
+        phase = Phase.UNDO;
+        Throwable cause = lateFailure != null ? lateFailure : failure;
+        return rollbackStack.attempt(turn, reason, cause != null ? cause : bodyFailure);
+    }
+
+    /** Records that the rollback has exited. {@code ran} is false if its lease could not be acquired. */
+    Step undone(@Nullable Throwable thrown, boolean ran, long now) {
+        if (phase != Phase.UNDO) {
+            return new Step.Nothing();
+        }
+        long pause = rollbackStack.backoffAfter(thrown, ran, now);
+        if (pause >= 0) {
+            phase = Phase.UNDO_PAUSE;
+            return new Step.Pause(now + pause, false);
+        }
+        rollbackStack.end(thrown, now);
+        if (thrown != null && failure != null && thrown != failure) {
+            failure.addSuppressed(thrown);
+        }
+        abandoned = false;
+        abandonAt = Alarm.NEVER;
+        return nextUndo(now);
+    }
+
+    private Step end(long now) {
+        phase = Phase.END;
+        abandonAt = Alarm.NEVER;
+        if (bodyExitedAt < 0) {
+            bodyExitedAt = now;
+        }
+        return new Step.Done();
+    }
+
+    /** Lets the running attempt decide the outcome. Returns false if the outcome is already decided. */
+    boolean beginCommit() {
+        isCommitting = outcome == null;
+        return isCommitting;
+    }
+
+    private boolean isUndecided() {
+        return outcome == null && !isCommitting;
+    }
+
+    /** Sets the outcome. Returns false if it is already decided. */
+    boolean cancel(OperationOutcome newOutcome, Throwable cause, long now) {
+        if (!isUndecided() || phase == Phase.END) {
+            return false;
+        }
+        outcome = newOutcome;
+        failure = cause;
+        abandonAt = Alarm.after(now, options.cancelGrace());
+        return true;
+    }
+
+    List<DueAction> tick(long now) {
+        if (isUndecided() && now >= bodyDeadline && phase != Phase.END) {
+            Duration ran = Duration.ofNanos(now - begunAt);
+            cancel(
+                    OperationOutcome.TIMED_OUT,
+                    OperationTimeoutException.running(turn.operation.name(), turn.id, ran, mayBeUndone()),
+                    now);
+            return List.of(DueAction.TELL, DueAction.STOP_BODY);
+        }
+        if (phase == Phase.UNDO && rollbackStack.shouldStop(now)) {
+            abandonAt = Alarm.after(now, options.cancelGrace());
+            return List.of(DueAction.STOP_ROLLBACK);
+        }
+        if (now >= abandonAt && !abandoned && isExecuting()) {
+            abandoned = true;
+            if (outcome == null) {
+                outcome = OperationOutcome.FAILED;
+                failure = bodyFailure;
+            }
+            return isCallerNotified ? List.of(DueAction.ABANDON) : List.of(DueAction.TELL, DueAction.ABANDON);
+        }
+        return List.of();
+    }
+
+    long wakeAt() {
+        if (phase == Phase.END) {
+            return Alarm.NEVER;
+        }
+        long next = isUndecided() ? bodyDeadline : Alarm.NEVER;
+        if (phase == Phase.UNDO) {
+            next = Math.min(next, rollbackStack.stopAt());
+        }
+        return abandoned || !isExecuting() ? next : Math.min(next, abandonAt);
+    }
+
+    private boolean isExecuting() {
+        return phase == Phase.BODY || phase == Phase.NESTED || phase == Phase.UNDO && rollbackStack.isStopped;
+    }
+
+    /**
+     * Adopts a successful nested operation. Adopted operations are rolled back with this one, in reverse order of
+     * adoption.
+     */
+    void adopt(OperationRun nested) {
+        List<Compensation> toUndo = new ArrayList<>(nested.rollbackStack.compensations);
+        Operation<?> operation = nested.turn.operation;
+        if (operation.rollback() != null || operation.id() != null) {
+            toUndo.add(new Compensation(nested.turn, nested.body, nested.result));
+        }
+        toUndo.forEach(this::add);
+    }
+
+    private void add(Compensation compensation) {
+        rollbackStack.compensations = Turn.with(rollbackStack.compensations, compensation);
+    }
+
+    /** Ends the run without waiting for the body or the rollback, because the executor is closed. */
+    void giveUp(Throwable cause, long now) {
+        if (outcome == null) {
+            outcome = OperationOutcome.CANCELLED;
+            failure = cause;
+        }
+        if (phase == Phase.BODY) {
+            body = BodyOutcome.STILL_RUNNING;
+        } else if (phase == Phase.UNDO || phase == Phase.UNDO_PAUSE) {
+            rollbackStack.giveUp(cause, now);
+        }
+        end(now);
+    }
+
+    /** Marks the caller as notified. Returns false if it was already notified. */
+    boolean markCallerNotified() {
+        boolean first = !isCallerNotified;
+        isCallerNotified = true;
+        return first;
+    }
+
+    boolean isBodyRunning() {
+        return phase == Phase.BODY || phase == Phase.PAUSE || phase == Phase.NESTED;
+    }
+
+    /** Whether a rollback is running and has not been abandoned. Includes a rollback that precedes a retry. */
+    boolean isUndoing() {
+        return phase == Phase.UNDO && !abandoned;
+    }
+
+    @Nullable
+    RollbackReport runningRollback(long now) {
+        return phase == Phase.UNDO ? rollbackStack.interimReport(now) : null;
+    }
+
+    OperationState state() {
+        if (abandoned) {
+            return OperationState.ABANDONED;
+        }
+        return switch (phase) {
+            case BODY, PAUSE, NESTED, TRANSACTION -> OperationState.RUNNING;
+            case UNDO, UNDO_PAUSE -> retriesAfterUndo ? OperationState.RUNNING : OperationState.ROLLING_BACK;
+            case END -> OperationState.SETTLED;
+        };
+    }
+
+    @Nullable
+    OperationOutcome outcome() {
+        return outcome;
+    }
+
+    Ending ending(long now) {
+        return new Ending(Objects.requireNonNull(outcome()), failure, now);
+    }
+
+    Duration ran() {
+        return Duration.ofNanos(Math.max(0, bodyExitedAt - begunAt));
+    }
+}

@@ -1,0 +1,94 @@
+package io.coordination.operation;
+
+import io.coordination.runtime.RunningBody;
+import io.coordination.time.Alarm;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Logs a warning if a body seems to wait for an operation that it submitted in a way that the executor cannot track,
+ * for example on a stage that combines several results. Such a wait does not lend the turn. If the other operation
+ * needs this operation's turn, both wait until this operation times out. Guarded by the executor's lock.
+ */
+final class UntrackedWaitDetector {
+
+    private static final Logger log = LoggerFactory.getLogger("io.coordination.operation");
+
+    /**
+     * The maximum number of submitted operations to watch. A body that waits for more operations also waits for one of
+     * these.
+     */
+    private static final int MAX_WATCHED = 100;
+
+    private static final long MIN_INTERVAL = 1_000_000;
+
+    private final OperationCall<?> call;
+    private final long maxInterval;
+    private List<OperationCall<?>> submitted = List.of();
+    private long due = Alarm.NEVER;
+
+    UntrackedWaitDetector(OperationCall<?> call, Duration maxInterval) {
+        this.call = call;
+        this.maxInterval = maxInterval.toNanos();
+    }
+
+    /** Adds operations to watch. Returns the time of the next check. */
+    long add(List<OperationCall<?>> operations, long now) {
+        if (submitted.size() >= MAX_WATCHED) {
+            submitted.removeIf(other -> !other.hasNotBegun());
+        }
+        operations.stream()
+                .limit(Math.max(0, MAX_WATCHED - submitted.size()))
+                .forEach(other -> submitted = Turn.with(submitted, other));
+        due = Math.min(due, next(now));
+        return due;
+    }
+
+    /** Schedules the check after half of the body's remaining time, so that the warning comes before the timeout. */
+    private long next(long now) {
+        long deadline = call.begun().bodyDeadline;
+        long interval = deadline == Alarm.NEVER ? maxInterval : Math.min(maxInterval, (deadline - now) / 2);
+        return interval < MIN_INTERVAL ? Alarm.NEVER : now + interval;
+    }
+
+    /** Runs the check if it is due. Returns the time of the next check. */
+    long check(long now) {
+        if (now >= due) {
+            submitted.removeIf(other -> !other.hasNotBegun());
+            OperationCall<?> awaited = awaited();
+            if (awaited != null) {
+                warn(awaited);
+            }
+            due = submitted.isEmpty() || awaited != null ? Alarm.NEVER : next(now);
+        }
+        return due;
+    }
+
+    /**
+     * Returns the first submitted operation with dependent stages if the body's thread is waiting without lending its
+     * turn, otherwise null.
+     */
+    private @Nullable OperationCall<?> awaited() {
+        RunningBody body = call.runningBody;
+        boolean waits = call.begun().isBodyRunning() && call.waits.isEmpty() && body != null && body.isIdle();
+        return waits
+                ? submitted.stream()
+                        .filter(OperationCall::hasStages)
+                        .findFirst()
+                        .orElse(null)
+                : null;
+    }
+
+    private void warn(OperationCall<?> awaited) {
+        log.warn(
+                "The operation {} ({}) seems to wait for {} ({}), which it has submitted and which has" + " not had its turn yet. This kind of wait does not lend the turn: if the submitted" + " operation needs the turn of the waiting one, both wait until the waiting one times" + " out. Wait for each operation with await(), get() or join() on its handle or its" + " result(), not on a stage derived from them, or run it with" + " OperationContext.execute(...).",
+                call.id,
+                call.name(),
+                awaited.id,
+                awaited.name(),
+                call.runningBody == null ? null : call.runningBody.stack());
+    }
+}

@@ -1,0 +1,179 @@
+package io.coordination.discovery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coordination.ProcessId;
+import io.coordination.channel.Body;
+import io.coordination.channel.Cause;
+import io.coordination.channel.Contact;
+import io.coordination.channel.Destination;
+import io.coordination.channel.Encryption;
+import io.coordination.channel.Frame;
+import io.coordination.channel.Greeting;
+import io.coordination.channel.Pipe;
+import io.coordination.channel.Secret;
+import io.coordination.runtime.SystemScheduler;
+import io.coordination.runtime.SystemTimeSource;
+import io.coordination.tls.ProcessKey;
+import java.net.URI;
+import java.security.KeyFactory;
+import java.security.spec.NamedParameterSpec;
+import java.security.spec.X509EncodedKeySpec;
+import java.security.spec.XECPrivateKeySpec;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import javax.crypto.KeyAgreement;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Tests the registrations and packets that instances of release 0.2 write to the store. These formats must never
+ * change.
+ */
+class ReleasedDiscoveryFormatTests {
+
+    private static final String LOCAL_ADDRESS = "a".repeat(32);
+    private static final String REMOTE_ADDRESS = "b".repeat(32);
+    private static final URI ADDRESS = URI.create("ws://[::1]:4711");
+
+    /** The second key pair of RFC 7748, section 6.1. */
+    private static final String PRIVATE_KEY = "5dab087e624a8a4b79e17f8b83800ee66f3bb1292618b6fd1c2f8b27ff88e0eb";
+
+    private static final String PUBLIC_KEY = "MCowBQYDK2VuAyEA3p7bfXt9wbTTW2HC7OQ1Nz+DQ8hbeGdNrfx+FG+IK08=";
+
+    private static final Greeting GREETING = Greeting.of(Map.of("node", "Süd", "rank", "1000"));
+    private static final List<Frame> FRAMES = List.of(
+            new Frame.Hello(GREETING),
+            new Frame.Welcome(GREETING, "cHJvb2Y="),
+            new Frame.Proof("cHJvb2Y="),
+            new Frame.Accepted(),
+            new Frame.Message(300, new Destination("messages"), Body.of(new byte[] {0, -1})),
+            new Frame.Acknowledged(7),
+            new Frame.Ping(-5),
+            new Frame.Pong(123, 1_783_000_000_000_000L),
+            new Frame.Refused("not now: é"));
+    private static final String FRAME_BYTES =
+            "AAIEbm9kZQRTw7xkBHJhbmsEMTAwMAECBG5vZGUEU8O8ZARyYW5rBDEwMDAIY0hKdmIyWT0CCGNISnZiMlk9AwXYBAhtZXNzYWdlcwIA/wYOBwkI9gGAwJOaoeiqBgQLbm90IG5vdzogw6k=";
+
+    private final List<String> sent = new ArrayList<>();
+    private final List<Frame> received = new ArrayList<>();
+    private final FakeMailbox store = new FakeMailbox();
+    private final SingleAddressTransport direct = new SingleAddressTransport();
+
+    @Test
+    void bothInstancesDeriveTheSameSecret() throws Exception {
+        Contacts contacts = new Contacts(new ProcessKey(), LOCAL_ADDRESS, direct, LinkSecurity.DEFAULT);
+        ProcessId other = new ProcessId("box-b", 1);
+        String ownKey = contacts.ownDetails.split(" ")[1];
+        KeyFactory keys = KeyFactory.getInstance("X25519");
+        KeyAgreement remoteAgreement = KeyAgreement.getInstance("X25519");
+        remoteAgreement.init(keys.generatePrivate(
+                new XECPrivateKeySpec(NamedParameterSpec.X25519, HexFormat.of().parseHex(PRIVATE_KEY))));
+        remoteAgreement.doPhase(
+                keys.generatePublic(new X509EncodedKeySpec(Base64.getDecoder().decode(ownKey))), true);
+        Secret secret = Secret.of(Base64.getEncoder().encodeToString(remoteAgreement.generateSecret()));
+
+        List<Contact> found =
+                contacts.of(List.of(new Registry.Entry(other, "1 " + PUBLIC_KEY + " " + REMOTE_ADDRESS + " " + ADDRESS, 0, 1)));
+
+        assertThat(contacts.ownDetails)
+                .as("release 0.2 ignores the fragment of an address")
+                .matches(Pattern.quote("1 " + ownKey + " " + LOCAL_ADDRESS + " " + ADDRESS) + "#tls=[\\w-]{43}");
+        assertThat(found)
+                .usingRecursiveComparison()
+                .isEqualTo(List.of(new Contact(
+                        other, List.of(ADDRESS, URI.create("store:" + REMOTE_ADDRESS)), secret, new Encryption.Legacy(false))));
+    }
+
+    @Test
+    void packetsMatchReleasedFormat() {
+        String pipe = LOCAL_ADDRESS + "1";
+        SystemTimeSource time = new SystemTimeSource();
+        RecordingListener pipeListener = new RecordingListener();
+        try (SystemScheduler scheduler = new SystemScheduler(time);
+                StoreTransport transport =
+                        new StoreTransport(direct, store, (reason, remote) -> {}, time, scheduler, Runnable::run)) {
+            transport.listen(RecordingListener::new);
+            transport.dial(URI.create("store:" + REMOTE_ADDRESS), pipeListener);
+
+            pipeListener.pipe.write(FRAMES, () -> {});
+            store.receiver.accept(REMOTE_ADDRESS + " " + pipe + " 0 more " + FRAME_BYTES.substring(0, 8));
+            store.receiver.accept(REMOTE_ADDRESS + " " + pipe + " 1 last " + FRAME_BYTES.substring(8));
+            pipeListener.pipe.close();
+        }
+
+        assertThat(sent)
+                .as("packets, which release 0.2 must read")
+                .containsExactly(LOCAL_ADDRESS + " " + pipe + " 0 last " + FRAME_BYTES, LOCAL_ADDRESS + " " + pipe + " 1 close ");
+        assertThat(received).isEqualTo(FRAMES);
+    }
+
+    private final class FakeMailbox implements Mailbox {
+
+        private Consumer<String> receiver;
+
+        @Override
+        public String address() {
+            return LOCAL_ADDRESS;
+        }
+
+        @Override
+        public void open(Consumer<String> value) {
+            receiver = value;
+        }
+
+        @Override
+        public void send(List<Packet> packets) {
+            packets.forEach(packet -> sent.add(packet.text()));
+        }
+    }
+
+    private final class RecordingListener implements Pipe.Listener {
+
+        private Pipe pipe;
+
+        @Override
+        public void opened(Pipe opened) {
+            pipe = opened;
+        }
+
+        @Override
+        public void received(Frame frame) {
+            received.add(frame);
+        }
+
+        @Override
+        public void malformed(Cause cause, String reason) {
+            received.add(new Frame.Refused(reason));
+        }
+
+        @Override
+        public void closed(String reason) {}
+    }
+
+    private static final class SingleAddressTransport implements DirectTransport {
+
+        @Override
+        public List<URI> addresses() {
+            return List.of(ADDRESS);
+        }
+
+        @Override
+        public List<URI> toDial(List<URI> registered) {
+            return registered;
+        }
+
+        @Override
+        public void listen(Acceptor acceptor) {}
+
+        @Override
+        public void dial(URI address, Pipe.Listener listener) {}
+
+        @Override
+        public void close() {}
+    }
+}

@@ -1,0 +1,265 @@
+package io.coordination.jdbc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.zaxxer.hikari.HikariDataSource;
+import io.coordination.ProcessId;
+import io.coordination.causal.MessageId;
+import io.coordination.state.AtomicStateManager;
+import io.coordination.state.SharedStates;
+import io.coordination.state.StateDefinition;
+import io.coordination.state.StateManagers;
+import io.coordination.state.TransitionResult;
+import io.coordination.state.TransitionStatus;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.atomic.AtomicInteger;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.ConnectionCallback;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+
+/** Verifies that a transaction that the database rolls back or rejects leaves no partial changes. */
+@Timeout(60)
+@ParameterizedClass
+@StoreSource
+class AbortedTransactionTests {
+
+    private final RealDatabase database;
+    private final DataSource data;
+    private final JdbcTemplate jdbc;
+    private final StateManagers managers = StateManagers.create();
+    private final SharedStates states;
+    private final AtomicInteger charged = new AtomicInteger();
+    private final String run = UUID.randomUUID().toString();
+
+    private final StateDefinition<String, String> order = StateDefinition.<String, String>named("order")
+            .initial("new")
+            .ends("reserved", "paid")
+            .transition("new", "open", transition -> transition.on("open"))
+            .transition("open", "reserved", transition -> transition.on("reserve"))
+            .transition(
+                    "open",
+                    "paid",
+                    transition -> transition.on("pay")
+                            .then("charge", context -> charged.incrementAndGet(), context -> charged.decrementAndGet()))
+            .transition(
+                    "open",
+                    "paid",
+                    transition -> transition.on("pay later")
+                            .then("charge", context -> charge())
+                            .recover(Duration.ofHours(1), context -> charged.decrementAndGet()))
+            .build();
+
+    AbortedTransactionTests(RealDatabase database) {
+        this.database = database;
+        data = database.dataSource();
+        jdbc = new JdbcTemplate(data);
+        RealDatabase.run(data, StateTable.SCRIPT, sql -> sql);
+        states = new SharedStates(managers, new JdbcStateStore(data));
+    }
+
+    @AfterEach
+    void close() {
+        managers.close();
+    }
+
+    @Test
+    void deadlockVictimFailsAndIsRolledBack() throws Exception {
+        states.of(order, run + "a").fire("open").orThrow();
+        states.of(order, run + "b").fire("open").orThrow();
+        CyclicBarrier bothHoldOneRow = new CyclicBarrier(2);
+
+        List<Throwable> failures = new ArrayList<>();
+        for (CompletableFuture<Void> each :
+                List.of(reserveAndPay("a", "b", bothHoldOneRow), reserveAndPay("b", "a", bothHoldOneRow))) {
+            try {
+                each.join();
+            } catch (CompletionException e) {
+                failures.add(e.getCause());
+            }
+        }
+
+        assertThat(failures).singleElement().isInstanceOf(DataAccessException.class);
+        assertThat(charged).hasValue(1);
+        assertThat(sales()).isEqualTo(1);
+    }
+
+    private CompletableFuture<Void> reserveAndPay(String reserved, String paid, CyclicBarrier bothHoldOneRow) {
+        CompletableFuture<Void> done = new CompletableFuture<>();
+        new Thread(() -> {
+                    try {
+                        TransactionScenario.transaction(data).executeWithoutResult(status -> {
+                            if (database == RealDatabase.POSTGRESQL) {
+                                jdbc.execute("set local deadlock_timeout = 10");
+                            }
+                            sell();
+                            fire(reserved, "reserve");
+                            await(bothHoldOneRow);
+                            fire(paid, "pay");
+                        });
+                        done.complete(null);
+                    } catch (RuntimeException | Error e) {
+                        done.completeExceptionally(e);
+                    }
+                })
+                .start();
+        return done;
+    }
+
+    @Test
+    void lockTimeoutLeavesStateUnchangedAndUndoesActions() throws Exception {
+        states.of(order, run).fire("open").orThrow();
+        try (HikariDataSource shortTimeout = new HikariDataSource()) {
+            shortTimeout.setDataSource(database.unpooled());
+            shortTimeout.setMaximumPoolSize(1);
+            shortTimeout.setConnectionInitSql(
+                    switch (database) {
+                        case H2 -> "set lock_timeout 10";
+                        case POSTGRESQL -> "set lock_timeout = 10";
+                        default -> "set innodb_lock_wait_timeout = 0";
+                    });
+            SharedStates others = new SharedStates(managers, new JdbcStateStore(shortTimeout));
+
+            TransactionScenario.transaction(data).executeWithoutResult(status -> {
+                fire("", "reserve");
+                assertThat(others.of(order, run).fireAsync("pay").join().status())
+                        .isEqualTo(TransitionStatus.CONFLICT);
+            });
+        }
+        assertThat(charged).hasValue(0);
+        assertThat(states.of(order, run).state()).isEqualTo("reserved");
+    }
+
+    @Test
+    void stateWithLongKeyChanges() {
+        String longKey = "k".repeat(600);
+        fire(longKey + "1", "open");
+        assertThat(states.of(order, run + longKey + "1").state()).isEqualTo("open");
+        assertThat(states.of(order, run + longKey + "2").state()).isEqualTo("new");
+    }
+
+    @Test
+    void snapshotConflictNeverCommitsPartOfTransaction() throws Exception {
+        states.of(order, run).fire("open").orThrow();
+        try (HikariDataSource strict = new HikariDataSource()) {
+            strict.setDataSource(database.unpooled());
+            strict.setTransactionIsolation("TRANSACTION_REPEATABLE_READ");
+            if (database == RealDatabase.MARIADB) {
+                strict.setConnectionInitSql("set innodb_snapshot_isolation = on");
+            }
+            SharedStates snapshot = new SharedStates(managers, new JdbcStateStore(strict));
+            try {
+                TransactionScenario.transaction(strict).executeWithoutResult(status -> {
+                    sell(strict);
+                    AtomicStateManager<String, String> seen = snapshot.of(order, run);
+                    CompletableFuture.runAsync(() -> fire("", "reserve")).join();
+                    assertThat(fire(seen, "pay").isDone()).isFalse();
+                    sell(strict);
+                });
+            } catch (DataAccessException endOfTransaction) {
+                // As on PostgreSQL and MariaDB
+            }
+        }
+        assertThat(sales()).isIn(0, 2);
+        assertThat(charged).hasValue(0);
+        assertThat(states.of(order, run).state()).isEqualTo("reserved");
+    }
+
+    @Test
+    void recoverableActionsAreUndoneAfterRollback() throws Exception {
+        states.of(order, run).fire("open").orThrow();
+
+        TransactionScenario.transaction(data).executeWithoutResult(status -> {
+            sell();
+            fire("", "pay later");
+            status.setRollbackOnly();
+        });
+
+        assertThat(charged).hasValue(1);
+        assertThat(states.of(order, run).state()).isEqualTo("open");
+        assertThat(charged).hasValue(0);
+        TransactionScenario.transaction(data).executeWithoutResult(status -> fire("", "pay later"));
+        assertThat(states.of(order, run).state()).isEqualTo("paid");
+        assertThat(charged).hasValue(1);
+    }
+
+    /** Verifies that other callers can see that the actions have started, as they would after a crash. */
+    private void charge() {
+        charged.incrementAndGet();
+        assertThat(CompletableFuture.supplyAsync(() -> fire(states.of(order, run), "reserve"))
+                        .join()
+                        .status())
+                .isEqualTo(TransitionStatus.CONFLICT);
+    }
+
+    @Test
+    void messageIsNotHandledIfItsTransactionWasRolledBack() throws Exception {
+        JdbcInbox inbox = new JdbcInbox(data, new JdbcTransactionManager(data), run);
+        MessageId message = new MessageId(new ProcessId("box-b", 17), 1);
+
+        assertThatThrownBy(() -> inbox.handleOnce("board", message, () -> {
+                    sell();
+                    // Simulates a deadlock that the handler has caught
+                    jdbc.execute((ConnectionCallback<Void>) AbortedTransactionTests::rollBack);
+                    sell();
+                }))
+                .isInstanceOf(IllegalStateException.class)
+                .hasMessageContaining("box-b/17#1 counts as not handled by \"board\"");
+
+        assertThat(sales()).isZero();
+        assertThat(inbox.handleOnce("board", message, this::sell)).isTrue();
+        assertThat(sales()).isEqualTo(1);
+    }
+
+    private static Void rollBack(Connection connection) throws SQLException {
+        connection.rollback();
+        return null;
+    }
+
+    private void fire(String key, String event) {
+        fire(states.of(order, run + key), event).orThrow();
+    }
+
+    private static TransitionResult<String> fire(AtomicStateManager<String, String> order, String event) {
+        try {
+            return order.fire(event);
+        } catch (InterruptedException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private static void await(CyclicBarrier barrier) {
+        try {
+            barrier.await();
+        } catch (Exception e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private void sell() {
+        sell(data);
+    }
+
+    private void sell(DataSource pool) {
+        new JdbcTemplate(pool).update("insert into sale (seat, token) values (?, 1)", run);
+    }
+
+    private int sales() {
+        Integer count = jdbc.queryForObject("select count(*) from sale where seat = ?", Integer.class, run);
+        return count == null ? 0 : count;
+    }
+}

@@ -1,0 +1,145 @@
+package io.coordination.jdbc;
+
+import java.util.UUID;
+import javax.sql.DataSource;
+import org.springframework.dao.DuplicateKeyException;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** The transactional contexts from which an application may call the starter. */
+enum TransactionScenario {
+    WITHOUT_A_TRANSACTION {
+        @Override
+        void call(Runnable work, DataSource dataSource, DataSource unrelated) {
+            work.run();
+        }
+    },
+    IN_A_TRANSACTION {
+        @Override
+        void call(Runnable work, DataSource dataSource, DataSource unrelated) {
+            transaction(dataSource).executeWithoutResult(status -> work.run());
+        }
+    },
+    IN_ONE_THAT_IS_ROLLED_BACK {
+        @Override
+        void call(Runnable work, DataSource dataSource, DataSource unrelated) {
+            transaction(dataSource).executeWithoutResult(status -> {
+                work.run();
+                status.setRollbackOnly();
+            });
+        }
+    },
+    IN_A_SAVEPOINT_THAT_IS_ROLLED_BACK {
+        @Override
+        void call(Runnable work, DataSource dataSource, DataSource unrelated) {
+            transaction(dataSource).executeWithoutResult(status -> {
+                Object savepoint = status.createSavepoint();
+                work.run();
+                status.rollbackToSavepoint(savepoint);
+            });
+        }
+    },
+    IN_A_NEW_ONE_WITHIN_THAT {
+        @Override
+        void call(Runnable work, DataSource dataSource, DataSource unrelated) {
+            TransactionTemplate inner = transaction(dataSource);
+            inner.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+            transaction(dataSource).executeWithoutResult(status -> {
+                inner.executeWithoutResult(unused -> work.run());
+                status.setRollbackOnly();
+            });
+        }
+    },
+    IN_ONE_OF_ANOTHER_DATA_SOURCE {
+        @Override
+        void call(Runnable work, DataSource dataSource, DataSource unrelated) {
+            transaction(unrelated).executeWithoutResult(status -> work.run());
+        }
+    },
+    IN_A_READ_ONLY_ONE {
+        @Override
+        void call(Runnable work, DataSource dataSource, DataSource unrelated) {
+            TransactionTemplate readOnly = transaction(dataSource);
+            readOnly.setReadOnly(true);
+            readOnly.executeWithoutResult(status -> work.run());
+        }
+    },
+    AFTER_A_FAILED_STATEMENT {
+        @Override
+        void call(Runnable work, DataSource dataSource, DataSource unrelated) {
+            transaction(dataSource).executeWithoutResult(status -> {
+                insertTwice(dataSource);
+                work.run();
+            });
+        }
+    },
+    AFTER_ITS_COMMIT {
+        @Override
+        void call(Runnable work, DataSource dataSource, DataSource unrelated) {
+            runWithSynchronization(dataSource, new TransactionSynchronization() {
+                @Override
+                public void afterCommit() {
+                    work.run();
+                }
+            });
+        }
+    },
+    AFTER_ITS_COMPLETION {
+        @Override
+        void call(Runnable work, DataSource dataSource, DataSource unrelated) {
+            runWithSynchronization(dataSource, new TransactionSynchronization() {
+                @Override
+                public void afterCompletion(int status) {
+                    work.run();
+                }
+            });
+        }
+    },
+    IN_A_METHOD_THAT_JOINS_IT_THERE {
+        @Override
+        void call(Runnable work, DataSource dataSource, DataSource unrelated) {
+            runWithSynchronization(dataSource, new TransactionSynchronization() {
+                @Override
+                public void afterCompletion(int status) {
+                    transaction(dataSource).executeWithoutResult(joined -> work.run());
+                }
+            });
+        }
+    };
+
+    /**
+     * Runs the work in this context.
+     *
+     * @param dataSource the data source in which the starter stores its data
+     * @param unrelated an unrelated data source
+     */
+    abstract void call(Runnable work, DataSource dataSource, DataSource unrelated);
+
+    static TransactionTemplate transaction(DataSource dataSource) {
+        JdbcTransactionManager manager = new JdbcTransactionManager(dataSource);
+        manager.addListener(new EndedTransactions());
+        return new TransactionTemplate(manager);
+    }
+
+    private static void runWithSynchronization(DataSource dataSource, TransactionSynchronization synchronization) {
+        transaction(dataSource)
+                .executeWithoutResult(status -> TransactionSynchronizationManager.registerSynchronization(synchronization));
+    }
+
+    /** Leaves a PostgreSQL transaction in the aborted state. */
+    private static void insertTwice(DataSource dataSource) {
+        JdbcTemplate jdbc = new JdbcTemplate(dataSource);
+        String insert = "insert into coordination_fence (id, lock_name, lock_key, token) values (?, '', '', 0)";
+        String id = UUID.randomUUID().toString();
+        jdbc.update(insert, id);
+        try {
+            jdbc.update(insert, id);
+        } catch (DuplicateKeyException ignored) {
+            // Ignored, as in an application that only wants to ensure that the row exists
+        }
+    }
+}

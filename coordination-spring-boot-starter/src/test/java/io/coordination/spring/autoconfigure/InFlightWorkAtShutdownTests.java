@@ -1,0 +1,199 @@
+package io.coordination.spring.autoconfigure;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coordination.annotation.AtomicOperation;
+import io.coordination.annotation.CausalListener;
+import io.coordination.annotation.WithLock;
+import io.coordination.causal.CrossInstanceSynchronizer;
+import io.coordination.lock.DistributedLockManager;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.web.server.context.WebServerApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+import org.springframework.scheduling.TaskScheduler;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+/**
+ * The application shuts down while work is in flight. The work needs a lock and an operation turn at the latest point
+ * at which Spring still waits for it.
+ */
+@Timeout(120)
+class InFlightWorkAtShutdownTests {
+
+    /** The kinds of work, each with the shutdown phase in which it continues. */
+    enum Work {
+        REQUEST(WebServerApplicationContext.GRACEFUL_SHUTDOWN_PHASE + 1),
+        TASK(SmartLifecycle.DEFAULT_PHASE),
+        TASK_THAT_IS_AWAITED(Integer.MIN_VALUE),
+        JOB_THAT_IS_AWAITED(Integer.MIN_VALUE),
+        MESSAGE(Integer.MAX_VALUE / 2),
+        ADAPTER(Integer.MAX_VALUE / 2),
+        THREAD_OF_A_BEAN(Integer.MIN_VALUE);
+
+        final int phase;
+
+        Work(int phase) {
+            this.phase = phase;
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void inFlightWorkCompletesNormally(Work work) throws Exception {
+        ConfigurableApplicationContext app = SpringApplication.run(
+                App.class,
+                "--work=" + work,
+                "--server.port=0",
+                "--spring.main.banner-mode=off",
+                "--spring.datasource.generate-unique-name=true",
+                "--coordination.store=jdbc",
+                "--spring.task.execution.shutdown.await-termination=" + (work == Work.TASK_THAT_IS_AWAITED),
+                "--spring.task.execution.shutdown.await-termination-period=60s",
+                "--spring.task.scheduling.shutdown.await-termination=" + (work == Work.JOB_THAT_IS_AWAITED),
+                "--spring.task.scheduling.shutdown.await-termination-period=60s");
+        InFlightTask task = app.getBean(InFlightTask.class);
+        switch (work) {
+            case REQUEST -> {
+                int port = ((WebServerApplicationContext) app).getWebServer().getPort();
+                HttpRequest request = HttpRequest.newBuilder(URI.create("http://localhost:" + port + "/errand"))
+                        .build();
+                var unused = HttpClient.newHttpClient().sendAsync(request, HttpResponse.BodyHandlers.ofString());
+            }
+            case TASK, TASK_THAT_IS_AWAITED ->
+                app.getBean("applicationTaskExecutor", Executor.class).execute(task::run);
+            case JOB_THAT_IS_AWAITED -> {
+                TaskScheduler jobs = app.getBean(TaskScheduler.class);
+                var unused = jobs.schedule(task::run, jobs.getClock().instant());
+            }
+            case MESSAGE -> app.getBean(CrossInstanceSynchronizer.class).publish("errands", "now");
+            case ADAPTER, THREAD_OF_A_BEAN -> app.getBean(Poller.class).thread.start();
+        }
+        task.started.await();
+        DistributedLockManager locks = app.getBean(DistributedLockManager.class);
+
+        app.close();
+
+        assertThat(task.outcome).isEqualTo("shipped and paid");
+        assertThat(locks.locks()).isEmpty();
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @EnableAutoConfiguration
+    @EnableScheduling
+    @Import({Orders.class, InFlightTask.class})
+    static class App {
+
+        @Bean
+        Poller poller(InFlightTask task, @Value("${work}") Work work) {
+            return new Poller(task, work);
+        }
+    }
+
+    static class Orders {
+
+        @WithLock("order")
+        String ship() {
+            return "shipped";
+        }
+
+        @AtomicOperation
+        String pay() {
+            return "paid";
+        }
+    }
+
+    @RestController
+    static class InFlightTask {
+
+        final CountDownLatch started = new CountDownLatch(1);
+        final CountDownLatch mayContinue = new CountDownLatch(1);
+        volatile String outcome = "none";
+        private final Orders orders;
+
+        InFlightTask(Orders orders) {
+            this.orders = orders;
+        }
+
+        @GetMapping("/errand")
+        String run() {
+            started.countDown();
+            try {
+                mayContinue.await();
+                outcome = orders.ship() + " and " + orders.pay();
+            } catch (Exception e) {
+                outcome = e.toString();
+            }
+            return outcome;
+        }
+
+        @CausalListener("errands")
+        void on(String message) {
+            String unused = run();
+        }
+    }
+
+    /** Lets the task continue when its shutdown phase is reached, and joins its thread as late as possible. */
+    static final class Poller implements SmartLifecycle, AutoCloseable {
+
+        final Thread thread;
+        private final InFlightTask task;
+        private final Work work;
+        private volatile boolean isRunning;
+
+        Poller(InFlightTask task, Work work) {
+            this.task = task;
+            this.work = work;
+            this.thread = new Thread(task::run);
+        }
+
+        @Override
+        public void start() {
+            isRunning = true;
+        }
+
+        @Override
+        public void stop() {
+            isRunning = false;
+            task.mayContinue.countDown();
+            if (work == Work.ADAPTER) {
+                close();
+            }
+        }
+
+        @Override
+        public void close() {
+            try {
+                thread.join();
+            } catch (InterruptedException e) {
+                throw new IllegalStateException("The test was interrupted unexpectedly.", e);
+            }
+        }
+
+        @Override
+        public boolean isRunning() {
+            return isRunning;
+        }
+
+        @Override
+        public int getPhase() {
+            return work.phase;
+        }
+    }
+}

@@ -1,0 +1,124 @@
+package io.coordination.spring.autoconfigure;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.Lease;
+import io.coordination.lock.LockNotAcquiredException;
+import io.coordination.lock.LockOptions;
+import io.coordination.lock.Resource;
+import io.coordination.stomp.FreePort;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import javax.sql.DataSource;
+import org.awaitility.Awaitility;
+import org.h2.tools.Server;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.data.redis.connection.RedisConnectionFactory;
+import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import redis.embedded.RedisServer;
+
+/** Tests an application that starts before the database or Redis that stores its locks. */
+@ExtendWith(OutputCaptureExtension.class)
+class UnavailableStoreAtStartupTests {
+
+    private static final Resource SEAT = Resource.named("seat");
+    private static final LockOptions SHORT_WAIT = LockOptions.defaults().withWaitAtMost(Duration.ofSeconds(1));
+
+    private final int port = FreePort.find();
+    private final ApplicationContextRunner context = new ApplicationContextRunner()
+            .withConfiguration(AutoConfigurations.of(
+                    CoordinationAutoConfiguration.class,
+                    JdbcLocksAutoConfiguration.class,
+                    RedisLocksAutoConfiguration.class,
+                    DataSourceAutoConfiguration.class));
+
+    @Test
+    void locksWorkOnceTheDatabaseIsAvailable(CapturedOutput output) throws Exception {
+        assertLocksWorkOnceStoreStarts(
+                context.withPropertyValues(
+                        "coordination.store=jdbc",
+                        "coordination.jdbc.initialize-schema=always",
+                        "spring.datasource.url=jdbc:h2:tcp://localhost:" + port + "/mem:late;DB_CLOSE_DELAY=-1",
+                        "spring.datasource.hikari.connection-timeout=250"),
+                () -> {
+                    Server server = Server.createTcpServer("-tcpPort", Integer.toString(port), "-ifNotExists")
+                            .start();
+                    return server::stop;
+                });
+        assertThat(output).contains("The database does not respond, and no lock is granted until it does");
+    }
+
+    @Test
+    void databaseBecomesAvailableDuringStartup() throws Exception {
+        assertLocksWorkOnceStoreStarts(
+                context.withPropertyValues("coordination.store=jdbc", "coordination.jdbc.initialize-schema=always")
+                        .withBean(DataSource.class, InitiallyUnavailableDataSource::new),
+                () -> () -> {});
+    }
+
+    /** Refuses the first connection, which would have created the table. */
+    private static final class InitiallyUnavailableDataSource extends DelegatingDataSource {
+
+        private final AtomicBoolean isAvailable = new AtomicBoolean();
+
+        InitiallyUnavailableDataSource() {
+            super(new DriverManagerDataSource("jdbc:h2:mem:comes;DB_CLOSE_DELAY=-1"));
+        }
+
+        @Override
+        public Connection getConnection() throws SQLException {
+            if (!isAvailable.getAndSet(true)) {
+                throw new SQLTransientConnectionException("The database is not available yet");
+            }
+            return super.getConnection();
+        }
+    }
+
+    @Test
+    void locksWorkOnceRedisIsAvailable(CapturedOutput output) throws Exception {
+        assertLocksWorkOnceStoreStarts(
+                context.withPropertyValues("coordination.store=redis")
+                        .withBean(RedisConnectionFactory.class, () -> new LettuceConnectionFactory("localhost", port)),
+                () -> {
+                    RedisServer server = new RedisServer(port);
+                    server.start();
+                    return server::stop;
+                });
+        assertThat(output).contains("Redis is not responding, and no locks can be granted until it does");
+    }
+
+    private static void assertLocksWorkOnceStoreStarts(ApplicationContextRunner application, Callable<AutoCloseable> start)
+            throws Exception {
+        AtomicReference<AutoCloseable> storeServer = new AtomicReference<>(() -> {});
+        try {
+            application.run(started -> {
+                DistributedLockManager locks = started.getBean(DistributedLockManager.class);
+                storeServer.set(start.call());
+                Awaitility.await()
+                        .atMost(Duration.ofMinutes(1))
+                        .ignoreExceptionsInstanceOf(LockNotAcquiredException.class)
+                        .until(() -> {
+                            try (Lease lease = locks.acquire(SEAT, SHORT_WAIT)) {
+                                return lease.token().value() > 0;
+                            }
+                        });
+            });
+        } finally {
+            storeServer.get().close();
+        }
+    }
+}

@@ -1,0 +1,313 @@
+package io.coordination.spring.message;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.annotation.JsonAlias;
+import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.annotation.JsonValue;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import io.coordination.causal.PayloadCodec;
+import io.coordination.journal.ValueCodec;
+import java.lang.reflect.Type;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.net.URI;
+import java.sql.Timestamp;
+import java.time.DayOfWeek;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.Month;
+import java.time.MonthDay;
+import java.time.OffsetDateTime;
+import java.time.OffsetTime;
+import java.time.Period;
+import java.time.Year;
+import java.time.YearMonth;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.time.temporal.ChronoUnit;
+import java.util.Calendar;
+import java.util.Currency;
+import java.util.Date;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.core.ResolvableType;
+import tools.jackson.databind.cfg.EnumFeature;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Verifies that each Jackson version reads the output of both versions. */
+class JacksonVersionsTests {
+
+    private static final Instant AT = Instant.parse("2026-01-02T03:04:05.123456789Z");
+
+    private static final List<PayloadCodec> PAYLOADS =
+            Stream.of(JacksonVersion.values()).map(JacksonVersion::payloads).toList();
+    private static final List<ValueCodec> JOURNALS =
+            Stream.of(JacksonVersion.values()).map(JacksonVersion::journal).toList();
+
+    static Stream<Sample> samples() {
+        return Stream.of(
+                sample(AT),
+                sample(Instant.EPOCH),
+                sample(Duration.ofMillis(-90_001)),
+                sample(Period.of(1, 2, 3)),
+                sample(LocalDate.of(2026, 1, 2)),
+                sample(LocalTime.of(10, 0)),
+                sample(LocalDateTime.of(2026, 1, 2, 10, 0)),
+                sample(OffsetDateTime.parse("2026-03-01T10:00Z")),
+                sample(OffsetTime.parse("10:00+05:30")),
+                sample(Year.of(2026)),
+                sample(YearMonth.of(2026, 1)),
+                sample(MonthDay.of(1, 2)),
+                sample(Month.JANUARY),
+                sample(Month.DECEMBER),
+                sample(DayOfWeek.MONDAY),
+                sample(ChronoUnit.HALF_DAYS),
+                new Sample(ZoneId.of("Europe/Berlin"), ZoneId.class),
+                sample(Date.from(AT)),
+                sample(new Timestamp(AT.toEpochMilli())),
+                sample(java.sql.Date.valueOf("2026-01-02")),
+                sample(java.sql.Time.valueOf("10:00:00")),
+                sample(Locale.GERMANY),
+                sample(Locale.ROOT),
+                sample(Locale.forLanguageTag("zh-Hant-TW")),
+                sample(Currency.getInstance("EUR")),
+                sample(URI.create("https://example.org/a?b")),
+                sample(new UUID(1, 2)),
+                sample(new BigDecimal("0.100000000000000000000010")),
+                sample(new BigDecimal("1E+3")),
+                sample(BigInteger.TEN.pow(30)),
+                sample(0.1f),
+                sample(1e20),
+                sample('ä'),
+                sample(new Content("\u0000 \ud83c\udfab /", new byte[] {0, -1})),
+                sample(Status.SOLD),
+                sample(Status.RENAMED),
+                sample(Coded.ONE),
+                sample(EnumSet.of(Status.SOLD), Set.class, Status.class),
+                sample(new EnumMap<>(Map.of(Status.SOLD, 1)), Map.class, Status.class, Integer.class),
+                sample(Map.of(Month.MARCH, 1), Map.class, Month.class, Integer.class),
+                sample(Map.of(AT, 1), Map.class, Instant.class, Integer.class),
+                sample(Map.of(Locale.GERMANY, 1), Map.class, Locale.class, Integer.class),
+                sample(new Optionals(Optional.of(AT), Optional.empty(), OptionalInt.of(1))),
+                sample(new Empty()),
+                sample(new WithoutProperties()),
+                sample(new ByConstructor("A-12", 7)),
+                sample(Bean.filled()),
+                new Sample(new Shape.Circle(2), Shape.class),
+                sample(new Deducing(new Inferred.Left(1), List.of(new Inferred.Right(2)))));
+    }
+
+    @ParameterizedTest
+    @MethodSource("samples")
+    void payloadRoundTripsAcrossVersions(Sample sample) throws Exception {
+        for (PayloadCodec writer : PAYLOADS) {
+            byte[] json = writer.write(sample.value());
+            for (PayloadCodec reader : PAYLOADS) {
+                assertMatches(reader.read(json, sample.type()), sample, new String(json, UTF_8));
+            }
+        }
+    }
+
+    static Stream<Sample> samplesAndZones() {
+        return Stream.concat(
+                samples(),
+                Stream.of(
+                        sample(OffsetDateTime.parse("2026-03-01T10:00+05:30")),
+                        sample(ZonedDateTime.parse("2026-03-01T10:00+01:00[Europe/Berlin]"))));
+    }
+
+    @ParameterizedTest
+    @MethodSource("samplesAndZones")
+    void argumentRoundTripsWithTheSameFingerprint(Sample sample) {
+        List<Object> values = List.of(sample.value());
+        List<Type> types = List.of(sample.type());
+        for (ValueCodec writer : JOURNALS) {
+            writer.requireReadable(sample.type());
+            String json = writer.write(values, types);
+            for (ValueCodec reader : JOURNALS) {
+                assertMatches(reader.read(json, types).get(0), sample, json);
+                assertThat(reader.fingerprint(reader.read(json, types)))
+                        .as(json)
+                        .isEqualTo(writer.fingerprint(values));
+            }
+        }
+    }
+
+    private static void assertMatches(Object read, Sample written, String json) {
+        assertThat(read).as(json).usingRecursiveComparison().isEqualTo(written.value());
+    }
+
+    /** Corresponds to spring.jackson.use-jackson2-defaults. */
+    @Test
+    void jackson3WithJackson2DefaultsMatchesJackson2() throws Exception {
+        record Due(Month month, Instant at, Duration within, Status status) {}
+        Due due = new Due(Month.MARCH, AT, Duration.ofMillis(1_500), Status.SOLD);
+        Mapper mapper =
+                Jackson3Mapper.of(JsonMapper.builderWithJackson2Defaults().build());
+        PayloadCodec jackson3 = new JsonPayloads(mapper);
+        PayloadCodec jackson2 = JacksonVersion.JACKSON_2.payloads();
+
+        assertThat(jackson2.read(jackson3.write(due), Due.class)).isEqualTo(due);
+        assertThat(jackson3.read(jackson2.write(due), Due.class)).isEqualTo(due);
+        assertThat(new JsonValueCodec(mapper).fingerprint(List.of(due)))
+                .isEqualTo(JacksonVersion.JACKSON_2.journal().fingerprint(List.of(due)));
+    }
+
+    @Test
+    void calendarHasTheSameFingerprintInBothVersions() {
+        Calendar calendar = new Calendar.Builder().setInstant(AT.toEpochMilli()).build();
+
+        assertThat(JOURNALS.stream()
+                        .map(journal -> journal.fingerprint(List.of(calendar)))
+                        .distinct())
+                .hasSize(1);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void alternativeEnumSpellingIsRecognized(JacksonVersion generation) throws Exception {
+        PayloadCodec lenient = generation.payloads(
+                mapper -> mapper.enable(DeserializationFeature.READ_UNKNOWN_ENUM_VALUES_USING_DEFAULT_VALUE),
+                builder -> builder.enable(EnumFeature.READ_UNKNOWN_ENUM_VALUES_USING_DEFAULT_VALUE));
+
+        for (String spelling : List.of("SOLD", "Status sold", "gone")) {
+            assertThat(lenient.read(('"' + spelling + '"').getBytes(UTF_8), Status.class))
+                    .isEqualTo(Status.SOLD);
+        }
+    }
+
+    @Test
+    void exactPropertyNameWinsOverAlternativeSpelling() throws Exception {
+        for (PayloadCodec reader : PAYLOADS) {
+            assertThat(reader.read("{\"eTag\": \"second\"}".getBytes(UTF_8), SimilarNames.class))
+                    .extracting("first", "second")
+                    .containsExactly(null, "second");
+        }
+    }
+
+    private static Sample sample(Object value) {
+        return new Sample(value, value instanceof Enum<?> constant ? constant.getDeclaringClass() : value.getClass());
+    }
+
+    private static Sample sample(Object value, Class<?> container, Class<?>... arguments) {
+        return new Sample(
+                value, ResolvableType.forClassWithGenerics(container, arguments).getType());
+    }
+
+    record Sample(Object value, Type type) {}
+
+    enum Status {
+        @JsonEnumDefaultValue
+        UNKNOWN,
+        @JsonAlias("gone")
+        SOLD,
+        @JsonProperty("other")
+        RENAMED;
+
+        @Override
+        public String toString() {
+            return "Status " + name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    enum Coded {
+        ONE;
+
+        @JsonValue
+        int code() {
+            return 17;
+        }
+    }
+
+    @SuppressWarnings("ArrayRecordComponent")
+    record Content(String text, byte[] bytes) {}
+
+    record Optionals(Optional<Instant> present, Optional<String> absent, OptionalInt number) {}
+
+    record Empty() {}
+
+    static class WithoutProperties {}
+
+    public static class ByConstructor {
+        public final String seat;
+        public final int cents;
+
+        public ByConstructor(String seat, int cents) {
+            this.seat = seat;
+            this.cents = cents;
+        }
+    }
+
+    static class Bean {
+        private String eTag;
+        private String url;
+
+        static Bean filled() {
+            Bean bean = new Bean();
+            bean.setETag("1");
+            bean.setURL("2");
+            return bean;
+        }
+
+        public String getETag() {
+            return eTag;
+        }
+
+        public void setETag(String eTag) {
+            this.eTag = eTag;
+        }
+
+        public String getURL() {
+            return url;
+        }
+
+        public void setURL(String url) {
+            this.url = url;
+        }
+    }
+
+    static class SimilarNames {
+        private String first;
+
+        @JsonProperty("eTag")
+        String second;
+
+        public void setETag(String first) {
+            this.first = first;
+        }
+    }
+
+    @JsonTypeInfo(use = JsonTypeInfo.Id.NAME)
+    sealed interface Shape {
+        record Circle(int radius) implements Shape {}
+    }
+
+    sealed interface Inferred {
+        record Left(int left) implements Inferred {}
+
+        record Right(int right) implements Inferred {}
+    }
+
+    record Deducing(
+            @JsonTypeInfo(use = JsonTypeInfo.Id.DEDUCTION) Inferred one,
+            @JsonTypeInfo(use = JsonTypeInfo.Id.DEDUCTION) List<Inferred> several) {}
+}

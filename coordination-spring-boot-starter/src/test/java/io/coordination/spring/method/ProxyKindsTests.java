@@ -1,0 +1,306 @@
+package io.coordination.spring.method;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.coordination.annotation.AtomicOperation;
+import io.coordination.annotation.CausalListener;
+import io.coordination.annotation.LeaderOnly;
+import io.coordination.annotation.WithLock;
+import io.coordination.causal.CrossInstanceSynchronizer;
+import io.coordination.election.InstanceCoordinator;
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.Lease;
+import io.coordination.operation.AtomicOperationExecutor;
+import io.coordination.spring.autoconfigure.CoordinationElectionAutoConfiguration;
+import io.coordination.spring.autoconfigure.CoordinationMessagesAutoConfiguration;
+import io.coordination.spring.autoconfigure.CoordinationOperationsAutoConfiguration;
+import java.lang.reflect.Proxy;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.context.annotation.Scope;
+import org.springframework.context.annotation.ScopedProxyMode;
+
+/** Verifies that each annotation behaves the same for every kind of proxy. */
+@Tag("aop")
+class ProxyKindsTests {
+
+    enum ProxyKind {
+        CLASS(Desk.class, true),
+        GENERIC_INTERFACE(Desk.class, false),
+        LAZY_BEHIND_A_GENERIC_INTERFACE(LazyDesk.class, false),
+        INHERITED_METHODS(InheritingDesk.class, false),
+        ANNOTATED_INTERFACE(PlainDesk.class, true),
+        ANNOTATED_INTERFACE_OF_A_PROXY(PlainDesk.class, false),
+        SCOPE_WITH_A_PROXY_OF_THE_CLASS(ClassScoped.class, true),
+        SCOPE_WITH_A_PROXY_OF_INTERFACES(InterfaceScoped.class, false),
+        CLIENT_OF_SPRING(SpringClient.class, true),
+        CLIENT_OF_THE_JDK(JdkClient.class, false);
+
+        final Class<?> bean;
+        final boolean proxyTargetClass;
+
+        ProxyKind(Class<?> bean, boolean proxyTargetClass) {
+            this.bean = bean;
+            this.proxyTargetClass = proxyTargetClass;
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    @SuppressWarnings("unchecked")
+    void eachAnnotationWorks(ProxyKind kind) {
+        LockContext.with(CallRecorder.class, kind.bean)
+                .withConfiguration(AutoConfigurations.of(
+                        CoordinationOperationsAutoConfiguration.class,
+                        CoordinationMessagesAutoConfiguration.class,
+                        CoordinationElectionAutoConfiguration.class))
+                .withPropertyValues(
+                        "coordination.election.groups.tills.priority=0", "spring.aop.proxy-target-class=" + kind.proxyTargetClass)
+                .run(app -> {
+                    assertThat(app).hasNotFailed();
+                    Port<Order> port = app.getBean(Port.class);
+                    CallRecorder calls = app.getBean(CallRecorder.class);
+                    InstanceCoordinator coordinator = app.getBean(InstanceCoordinator.class);
+                    await().until(() -> coordinator.isLeader("tills"));
+
+                    port.lock(new Order(8));
+                    port.operate(new Order(9));
+                    port.lead(new Order(10));
+                    coordinator.stepDown("tills").toCompletableFuture().join();
+                    port.lead(new Order(11));
+                    app.getBean(CrossInstanceSynchronizer.class).publish("orders", new Order(12));
+
+                    await().untilAsserted(() -> assertThat(calls.all)
+                            .containsExactly(
+                                    "lock 8 under \"order\" [8]",
+                                    "operate 9 in pay:9",
+                                    "lead 10 under \"leader\" [tills]",
+                                    "receive 12"));
+                });
+    }
+
+    record Order(long id) {}
+
+    public interface Port<T> {
+
+        void lock(T order);
+
+        void operate(T order);
+
+        void lead(T order);
+
+        void receive(T order);
+    }
+
+    public interface AnnotatedPort extends Port<Order> {
+
+        @Override
+        @WithLock(name = "order", key = "#p0.id")
+        void lock(Order order);
+
+        @Override
+        @AtomicOperation(name = "pay", id = "#p0.id")
+        void operate(Order order);
+
+        @Override
+        @LeaderOnly("tills")
+        void lead(Order order);
+
+        @Override
+        @CausalListener("orders")
+        void receive(Order order);
+    }
+
+    /** Records each call, with the lock and operation under which it ran. */
+    static class CallRecorder {
+
+        final List<String> all = new CopyOnWriteArrayList<>();
+        private final DistributedLockManager locks;
+        private final AtomicOperationExecutor operations;
+
+        CallRecorder(DistributedLockManager locks, AtomicOperationExecutor operations) {
+            this.locks = locks;
+            this.operations = operations;
+        }
+
+        void add(String method, Order order) {
+            String lock = locks.current()
+                    .map(Lease::resource)
+                    .map(resource -> " under " + resource)
+                    .orElse("");
+            String operation =
+                    operations.current().map(context -> " in " + context.id()).orElse("");
+            all.add(method + " " + order.id() + lock + operation);
+        }
+    }
+
+    abstract static class Methods {
+
+        private final CallRecorder calls;
+
+        Methods(CallRecorder calls) {
+            this.calls = calls;
+        }
+
+        @WithLock(name = "order", key = "#order.id")
+        public void lock(Order order) {
+            calls.add("lock", order);
+        }
+
+        @AtomicOperation(name = "pay", id = "#order.id")
+        public void operate(Order order) {
+            calls.add("operate", order);
+        }
+
+        @LeaderOnly("tills")
+        public void lead(Order order) {
+            calls.add("lead", order);
+        }
+
+        @CausalListener("orders")
+        public void receive(Order order) {
+            calls.add("receive", order);
+        }
+    }
+
+    static class InheritingDesk extends Methods implements Port<Order> {
+
+        InheritingDesk(CallRecorder calls) {
+            super(calls);
+        }
+    }
+
+    static class Desk implements Port<Order> {
+
+        private final CallRecorder calls;
+
+        Desk(CallRecorder calls) {
+            this.calls = calls;
+        }
+
+        @Override
+        @WithLock(name = "order", key = "#order.id")
+        public void lock(Order order) {
+            calls.add("lock", order);
+        }
+
+        @Override
+        @AtomicOperation(name = "pay", id = "#order.id")
+        public void operate(Order order) {
+            calls.add("operate", order);
+        }
+
+        @Override
+        @LeaderOnly("tills")
+        public void lead(Order order) {
+            calls.add("lead", order);
+        }
+
+        @Override
+        @CausalListener("orders")
+        public void receive(Order order) {
+            calls.add("receive", order);
+        }
+    }
+
+    @Lazy
+    static class LazyDesk extends Desk {
+
+        LazyDesk(CallRecorder calls) {
+            super(calls);
+        }
+    }
+
+    static class PlainDesk implements AnnotatedPort {
+
+        private final CallRecorder calls;
+
+        PlainDesk(CallRecorder calls) {
+            this.calls = calls;
+        }
+
+        @Override
+        public void lock(Order order) {
+            calls.add("lock", order);
+        }
+
+        @Override
+        public void operate(Order order) {
+            calls.add("operate", order);
+        }
+
+        @Override
+        public void lead(Order order) {
+            calls.add("lead", order);
+        }
+
+        @Override
+        public void receive(Order order) {
+            calls.add("receive", order);
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @Import(Scopes.class)
+    static class ClassScoped {
+
+        @Bean
+        @Scope(scopeName = "thread", proxyMode = ScopedProxyMode.TARGET_CLASS)
+        Desk desk(CallRecorder calls) {
+            return new Desk(calls);
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @Import(Scopes.class)
+    static class InterfaceScoped {
+
+        @Bean
+        @Scope(scopeName = "thread", proxyMode = ScopedProxyMode.INTERFACES)
+        Desk desk(CallRecorder calls) {
+            return new Desk(calls);
+        }
+    }
+
+    /** Creates a client in the same way as Spring's HTTP interface clients. */
+    @Configuration(proxyBeanMethods = false)
+    static class SpringClient {
+
+        @Bean
+        AnnotatedPort client(CallRecorder calls) {
+            ProxyFactory client = new ProxyFactory(AnnotatedPort.class, (MethodInterceptor) invocation -> {
+                calls.add(invocation.getMethod().getName(), (Order) invocation.getArguments()[0]);
+                return null;
+            });
+            return (AnnotatedPort) client.getProxy();
+        }
+    }
+
+    /** Creates a client with a plain JDK proxy, as many other libraries do. */
+    @Configuration(proxyBeanMethods = false)
+    static class JdkClient {
+
+        @Bean
+        AnnotatedPort client(CallRecorder calls) {
+            return (AnnotatedPort) Proxy.newProxyInstance(
+                    getClass().getClassLoader(), new Class<?>[] {AnnotatedPort.class}, (proxy, method, arguments) -> {
+                        if (method.getDeclaringClass() == Object.class) {
+                            return method.invoke(calls, arguments);
+                        }
+                        calls.add(method.getName(), (Order) arguments[0]);
+                        return null;
+                    });
+        }
+    }
+}

@@ -1,0 +1,155 @@
+package io.coordination.stomp;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coordination.ProcessId;
+import io.coordination.channel.Body;
+import io.coordination.channel.Destination;
+import io.coordination.channel.Frame;
+import io.coordination.channel.FrameBytes;
+import io.coordination.channel.Greeting;
+import io.coordination.discovery.Discovery;
+import io.coordination.discovery.Mailbox;
+import io.coordination.discovery.Registry;
+import io.coordination.runtime.SystemScheduler;
+import io.coordination.runtime.SystemTimeSource;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Like {@link MemoryBoundTests}, for a discovered instance. The client has read the store, and starts handshakes under
+ * the name of a registered instance.
+ */
+class DiscoveryMemoryBoundTests {
+    private static final int HANDSHAKE_BYTES = 128 << 10;
+    private static final int STORE_BYTES = 10 << 20;
+    private static final int PACKET_BYTES = 5_700;
+    private static final ProcessId OTHER = new ProcessId("other", 1);
+    private static final Map<String, String> GREETING = Map.of(
+            "cluster",
+            "shop",
+            "node",
+            "other",
+            "incarnation",
+            "1",
+            "versions",
+            "1",
+            "clock",
+            "0",
+            "nonce",
+            "n",
+            "to",
+            "hub/1",
+            "rank",
+            "0");
+
+    @Test
+    void portAndStoreStayWithinMemoryBounds() throws Exception {
+        String largestAllowed = TlsMemoryBoundTests.hello(TlsMemoryBoundTests.AUTHORITIES, "00023000", 730);
+        String tooLarge = TlsMemoryBoundTests.hello(TlsMemoryBoundTests.AUTHORITIES, "00023000", 1_900);
+
+        try (CappedHub instance = new CappedHub(32, DiscoveredHub.class)) {
+            assertThat(BareClient.responseTo(instance.port, directHandshake(largestAllowed)))
+                    .contains("/coordination/tls")
+                    .doesNotContain("ERROR");
+            assertThat(BareClient.responseTo(instance.port, directHandshake(tooLarge))).contains("more than 3500 bytes");
+            long idle = instance.retained();
+            long limit = idle + Limits.PENDING_CONNECTIONS * (MemoryBoundTests.CONNECTION_BYTES + HANDSHAKE_BYTES);
+
+            MemoryBoundTests.check(instance, limit, "the largest hello", i -> directHandshake(largestAllowed));
+            assertThat(retainedAfterPackets(instance, largestAllowed)).isLessThan(idle + STORE_BYTES);
+        }
+    }
+
+    private static String directHandshake(String hello) {
+        StringBuilder frames = new StringBuilder("CONNECT\naccept-version:1.2\n");
+        GREETING.forEach((name, value) -> frames.append("coordination-" + name + ":" + value + "\n"));
+        frames.append("\n\0SUBSCRIBE\nid:0\nack:client\ndestination:/coordination/*\n\n\0");
+        frames.append("SEND\ndestination:/coordination/tls\ncontent-length:" + hello.length() + "\n\n" + hello + "\0");
+        return BareClient.UPGRADE + BareClient.message(frames.toString());
+    }
+
+    /**
+     * Each pipe starts a handshake, followed by a message that never ends. Together they send more data than the heap
+     * can hold.
+     */
+    private static long retainedAfterPackets(CappedHub instance, String hello) throws IOException {
+        byte[] first = FrameBytes.write(List.of(
+                new Frame.Hello(Greeting.of(GREETING)),
+                new Frame.Message(0, new Destination("tls"), Body.of(hello.getBytes(ISO_8859_1)))));
+        SplittableRandom random = new SplittableRandom(1);
+        long maximum = 0;
+        for (int round = 0; round < 4; round++) {
+            for (int pipe = 0; pipe < 50; pipe++) {
+                String head = "%1$032x %1$032x1 ".formatted(50 * round + pipe);
+                instance.send(head + "0 last " + Base64.getEncoder().encodeToString(first));
+                for (int number = 1, end = random.nextInt(10, 100); number < end; number++) {
+                    instance.send(head + number + " more " + Base64.getEncoder().encodeToString(new byte[PACKET_BYTES]));
+                }
+            }
+            maximum = Math.max(maximum, instance.retained());
+        }
+        LoggerFactory.getLogger(DiscoveryMemoryBoundTests.class).info("{} KiB are retained after packets", maximum >> 10);
+        assertThat(instance.log).anyMatch(line -> line.contains("too many links through the store"));
+        return maximum;
+    }
+
+    /** An instance whose mailbox is its standard input. */
+    static final class DiscoveredHub implements Registry, Mailbox {
+        private Consumer<String> receiver;
+
+        public static void main(String[] args) throws IOException {
+            DiscoveredHub store = new DiscoveredHub();
+            SystemTimeSource time = new SystemTimeSource();
+            StompTransport transport = new StompTransport(
+                    new StompTransport.Settings(0, InetAddress.getLoopbackAddress(), null),
+                    (cause, reason, remote) -> {});
+            Discovery discovery = new Discovery(
+                    new ProcessId("hub", 1),
+                    "shop",
+                    store,
+                    store,
+                    new DirectLinks(transport, null),
+                    time,
+                    new SystemScheduler(time),
+                    Runnable::run);
+            discovery.channel().start();
+            discovery.register().join();
+            CappedHub.serve(transport.port(), store.receiver);
+        }
+
+        @Override
+        public List<Entry> list() {
+            String mailbox = "e".repeat(32);
+            return List.of(new Entry(OTHER, "1 - " + mailbox + " store:" + mailbox + "#tls=" + "k".repeat(43), 0, 1));
+        }
+
+        @Override
+        public void put(String id, ProcessId process, String details, Duration lifetime) {}
+
+        @Override
+        public void remove(String id) {}
+
+        @Override
+        public String address() {
+            return "f".repeat(32);
+        }
+
+        @Override
+        public void open(Consumer<String> value) {
+            receiver = value;
+        }
+
+        @Override
+        public void send(List<Packet> packets) {}
+    }
+}

@@ -1,0 +1,55 @@
+package io.coordination.stomp;
+
+import io.coordination.channel.Cause;
+import io.coordination.channel.Frame;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Reads the bytes from the other end, in any fragmentation, and records the resulting events. */
+final class RecordingListener implements Conversation.Listener {
+
+    final List<Frame> frames = new ArrayList<>();
+    final List<StompFrame> replies = new ArrayList<>();
+    final List<String> errors = new ArrayList<>();
+    final List<Duration> beats = new ArrayList<>();
+    private final FrameReader reader;
+
+    RecordingListener(Conversation conversation) {
+        reader = new FrameReader(conversation, this);
+    }
+
+    void read(byte[] bytes) {
+        reader.read(ByteBuffer.wrap(bytes));
+    }
+
+    @Override
+    public void received(List<Frame> received) {
+        frames.addAll(received);
+    }
+
+    @Override
+    public void malformed(Cause cause, String reason) {
+        errors.add(cause + " " + reason);
+    }
+
+    @Override
+    public void reply(StompFrame frame) {
+        replies.add(frame);
+    }
+
+    @Override
+    public void startHeartbeats(Duration interval) {
+        beats.add(interval);
+    }
+
+    @Override
+    public void disconnected() {}
+
+    static byte[] bytes(MessagePacker.Packed message) {
+        byte[] bytes = new byte[message.bytes().remaining()];
+        message.bytes().get(0, bytes);
+        return bytes;
+    }
+}

@@ -1,0 +1,325 @@
+package io.coordination.test.competition;
+
+import io.coordination.ProcessId;
+import io.coordination.lock.AcquireAnswer;
+import io.coordination.lock.FencingToken;
+import io.coordination.lock.Holder;
+import io.coordination.lock.LeaseRelease;
+import io.coordination.lock.LeaseRequest;
+import io.coordination.lock.LeaseStore;
+import io.coordination.lock.LocalLeaseStore;
+import io.coordination.lock.LockOptions;
+import io.coordination.lock.ReleaseAnswer;
+import io.coordination.lock.RenewAnswer;
+import io.coordination.lock.Resource;
+import io.coordination.lock.Ticket;
+import io.coordination.lock.WakeUps;
+import io.coordination.runtime.SystemTimeSource;
+import io.coordination.time.TimeSource;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.function.Executable;
+
+/**
+ * A lease store that decides between the application and the other instance. The other instance has priority, can
+ * revoke the application's leases, and can make the store unavailable to the application.
+ */
+final class CompetingLeaseStore implements LeaseStore, WakeUps {
+
+    /** The name of the leadership locks. */
+    static final String LEADER = "leader";
+
+    private static final Holder OTHER = new Holder(new ProcessId("other-instance", 1), "as the test says");
+    private static final AcquireAnswer TAKEN_AWAY = new AcquireAnswer.TakenAway();
+
+    private final TimeSource time = new SystemTimeSource();
+    private final LocalLeaseStore store = new LocalLeaseStore(time);
+    private final List<Consumer<? super Resource>> listeners = new CopyOnWriteArrayList<>();
+    private final BackgroundTasks tasks = new BackgroundTasks();
+    private final Monitor monitor;
+
+    // Guarded by the monitor
+    private final Map<Resource, ApplicationLease> applicationLeases = new HashMap<>();
+    private final Set<LeaseRelease> waiting = new HashSet<>();
+    private final Map<Resource, HeldLock> otherInstanceLocks = new HashMap<>();
+
+    /** The locks of which the other instance holds only some permits. It holds all permits of its remaining locks. */
+    private final Set<Resource> partiallyHeld = new HashSet<>();
+
+    private long tickets;
+    private boolean isDisconnected;
+
+    /** A lease held by the application. */
+    private static final class ApplicationLease {
+
+        final LeaseRequest request;
+        final Consumer<? super AcquireAnswer> reply;
+        volatile boolean isRevoked;
+
+        ApplicationLease(LeaseRequest request, Consumer<? super AcquireAnswer> reply) {
+            this.request = request;
+            this.reply = reply;
+        }
+    }
+
+    CompetingLeaseStore(Duration timeout) {
+        monitor = new Monitor(timeout);
+        Subscription unused = store.subscribe(this::notifyListeners);
+    }
+
+    // ---- calls from the application
+
+    @Override
+    public void acquire(LeaseRequest original, Consumer<? super AcquireAnswer> reply) {
+        // Disable the permit search, so that each response concerns the requested resource
+        LeaseRequest request = original.permit() == null ? original : original.only(original.permit());
+        LeaseRelease acquisition = new LeaseRelease(request.resource(), request.ticket());
+        ApplicationLease lease = new ApplicationLease(request, reply);
+        AcquireAnswer answer = monitor.within(() -> {
+            waiting.add(acquisition);
+            if (isDisconnected) {
+                return new AcquireAnswer.Unknown(outageError());
+            }
+            HeldLock whole = wholeLockOf(request.resource());
+            AcquireAnswer result = whole == null || whole.resource.equals(request.resource())
+                    ? acquireFromStore(request)
+                    : new AcquireAnswer.Busy(LockOptions.LONGEST, OTHER.toString());
+            if (result instanceof AcquireAnswer.Granted) {
+                waiting.remove(acquisition);
+                applicationLeases.put(request.resource(), lease);
+            } else {
+                yieldLock(whole != null ? whole : otherInstanceLocks.get(request.resource()));
+            }
+            return result;
+        });
+        reply.accept(answer);
+        if (lease.isRevoked) {
+            // The revocation may have been reported before the application knew of the grant.
+            reply.accept(TAKEN_AWAY);
+        }
+    }
+
+    @Override
+    public void renew(LeaseRequest request, Consumer<? super RenewAnswer> reply) {
+        if (monitor.within(() -> isDisconnected)) {
+            reply.accept(new RenewAnswer.Unknown(outageError()));
+        } else {
+            store.renew(request, reply);
+        }
+    }
+
+    /** Also works during an outage, so that the lock is free afterwards. */
+    @Override
+    public void release(Resource resource, Ticket ticket, Consumer<? super ReleaseAnswer> reply) {
+        store.release(resource, ticket, reply);
+        monitor.change(() -> {
+            waiting.remove(new LeaseRelease(resource, ticket));
+            applicationLeases.computeIfPresent(
+                    resource, (key, lease) -> lease.request.ticket().equals(ticket) ? null : lease);
+        });
+    }
+
+    @Override
+    public Subscription subscribe(Consumer<? super Resource> listener) {
+        listeners.add(listener);
+        return () -> listeners.remove(listener);
+    }
+
+    private void notifyListeners(Resource resource) {
+        listeners.forEach(listener -> listener.accept(resource));
+    }
+
+    private AcquireAnswer acquireFromStore(LeaseRequest request) {
+        AtomicReference<@Nullable AcquireAnswer> answer = new AtomicReference<>();
+        store.acquire(request, answer::set);
+        return Objects.requireNonNull(answer.get(), "The local store must respond synchronously.");
+    }
+
+    private @Nullable HeldLock wholeLockOf(Resource permit) {
+        Resource lock = Permits.lockOf(permit);
+        return partiallyHeld.contains(lock) ? null : otherInstanceLocks.get(lock);
+    }
+
+    private Set<Resource> awaitedResources() {
+        return waiting.stream().map(LeaseRelease::resource).collect(Collectors.toSet());
+    }
+
+    private static Throwable outageError() {
+        return new IllegalStateException("the test has disconnected the application from the store");
+    }
+
+    // ---- calls from the other instance
+
+    /** Acquires the lock once the application has released it. */
+    HeldLock hold(Resource resource) {
+        return take(resource, true, () -> {
+            awaitReleaseOf(resource);
+            partiallyHeld.remove(resource);
+        });
+    }
+
+    /** Acquires the permits once the application has released all permits of the lock. */
+    void holdPermits(Resource lock, int count) {
+        List<Resource> permits = Permits.first(count, lock);
+        releaseAll(lock);
+        monitor.change(() -> {
+            awaitReleaseOf(lock);
+            partiallyHeld.add(lock);
+            permits.forEach(permit -> otherInstanceLocks.put(permit, claim(permit, List.of(), true)));
+        });
+    }
+
+    private void awaitReleaseOf(Resource lock) {
+        if (!monitor.await(() -> applicationLeases.keySet().stream().noneMatch(Permits.of(lock)))) {
+            throw new IllegalStateException("The application holds the lock " + lock + " and does not release it, so the other instance cannot hold it." + " Let the other instance hold the lock before the application requests it, or take it away.");
+        }
+    }
+
+    /** Takes the lock away once the application holds it. */
+    HeldLock takeAway(Resource resource) {
+        return take(resource, true, () -> {
+            if (!monitor.await(
+                    () -> applicationLeases.keySet().stream().anyMatch(Permits.of(resource)) || wholeLockOf(resource) != null)) {
+                throw new IllegalStateException("The application does not hold the lock " + resource + ", so the other instance cannot take it away. The application holds " + TakenLocks.describe(applicationLeases.keySet()) + ". Take it away while the method runs: from code that the method calls, or on another" + " thread.");
+            }
+            partiallyHeld.remove(resource);
+        });
+    }
+
+    /** Takes the lock from any holder. The application may wait for it. */
+    HeldLock seize(Resource resource) {
+        return take(resource, false, () -> {});
+    }
+
+    private HeldLock take(Resource resource, boolean failsFast, Runnable precondition) {
+        List<ApplicationLease> revokedLeases = new ArrayList<>();
+        HeldLock held = monitor.within(() -> {
+            precondition.run();
+            applicationLeases.keySet().stream()
+                    .filter(Permits.of(resource))
+                    .toList()
+                    .forEach(each -> revokedLeases.add(applicationLeases.remove(each)));
+            revokedLeases.forEach(revoked -> revoked.isRevoked = true);
+            HeldLock taken = otherInstanceLocks.computeIfAbsent(resource, free -> claim(resource, revokedLeases, failsFast));
+            evict(revokedLeases);
+            return taken;
+        });
+        revokedLeases.forEach(revoked -> revoked.reply.accept(TAKEN_AWAY));
+        return held;
+    }
+
+    private void evict(List<ApplicationLease> revokedLeases) {
+        revokedLeases.forEach(revoked -> store.release(revoked.request.resource(), revoked.request.ticket(), released -> {}));
+    }
+
+    private HeldLock claim(Resource resource, List<ApplicationLease> revokedLeases, boolean failsFast) {
+        // This ticket is earlier than all of the application's tickets, so it is served next.
+        Ticket ticket = new Ticket(++tickets, OTHER.process());
+        LeaseRequest request = new LeaseRequest(resource, ticket, LockOptions.LONGEST, OTHER, time.now());
+        AcquireAnswer answer = acquireFromStore(request);
+        if (!revokedLeases.isEmpty()) {
+            evict(revokedLeases);
+            answer = acquireFromStore(request);
+        }
+        if (answer instanceof AcquireAnswer.Granted granted) {
+            FencingToken token = new FencingToken(granted.tokenBase() * FencingToken.BLOCK);
+            return new HeldLock(resource, ticket, token, failsFast, this);
+        }
+        throw new IllegalStateException("The other instance could not acquire the lock " + resource + ": " + answer);
+    }
+
+    void release(HeldLock held) {
+        if (monitor.within(() -> otherInstanceLocks.remove(held.resource, held))) {
+            store.release(held.resource, held.ticket, released -> {});
+            // The store does not know the waiters for the lock's other permits
+            monitor.within(this::awaitedResources).stream()
+                    .filter(Permits.of(held.resource))
+                    .forEach(this::notifyListeners);
+        }
+    }
+
+    /** Releases a lock and all its permits. */
+    void releaseAll(Resource lock) {
+        monitor.within(() -> List.copyOf(otherInstanceLocks.values())).stream()
+                .filter(held -> Permits.of(lock).test(held.resource))
+                .forEach(this::release);
+        monitor.change(() -> partiallyHeld.remove(lock));
+    }
+
+    /** Releases the lock as soon as the application waits for it, after running a final action. */
+    void releaseWhenRequested(HeldLock held, Executable beforeRelease) {
+        monitor.change(() -> {
+            held.failsFast = false;
+            held.beforeRelease = beforeRelease;
+            if (awaitedResources().stream().anyMatch(Permits.of(held.resource))) {
+                yieldLock(held);
+            }
+        });
+    }
+
+    private void yieldLock(@Nullable HeldLock held) {
+        Executable beforeRelease = held == null ? null : held.beforeRelease;
+        if (held != null && beforeRelease != null) {
+            held.beforeRelease = null;
+            tasks.start(() -> {
+                try {
+                    beforeRelease.execute();
+                } finally {
+                    release(held);
+                }
+            });
+        }
+    }
+
+    /** Makes the store unavailable to the application. */
+    void disconnect() {
+        monitor.change(() -> isDisconnected = true);
+    }
+
+    /** Ends the outage, and wakes all waiters. */
+    void reconnect() {
+        Set<Resource> awaitedResources = monitor.within(() -> {
+            isDisconnected = false;
+            return awaitedResources();
+        });
+        awaitedResources.forEach(this::notifyListeners);
+    }
+
+    /** Releases all locks of the other instance, and waits for its running tasks. */
+    void end() {
+        monitor.within(() -> List.copyOf(otherInstanceLocks.values())).forEach(this::release);
+        monitor.change(partiallyHeld::clear);
+        tasks.awaitAll();
+    }
+
+    // ---- queries
+
+    /**
+     * Returns whether the application would wait for a lock that the test will not release. Waits for leadership block
+     * no caller, and are not counted.
+     */
+    boolean isWaitFutile(Resource resource, int permits) {
+        return monitor.within(() -> {
+            if (partiallyHeld.contains(resource)) {
+                return isDisconnected || otherInstanceLocks.keySet().containsAll(Permits.first(permits, resource));
+            }
+            HeldLock held = otherInstanceLocks.get(resource);
+            return held != null ? held.failsFast : isDisconnected && !resource.name().equals(LEADER);
+        });
+    }
+
+    Set<Resource> heldByApplication() {
+        return monitor.within(() -> Set.copyOf(applicationLeases.keySet()));
+    }
+}

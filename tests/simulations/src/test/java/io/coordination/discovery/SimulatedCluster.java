@@ -1,0 +1,325 @@
+package io.coordination.discovery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coordination.ProcessId;
+import io.coordination.causal.CrossInstanceSynchronizer;
+import io.coordination.causal.PayloadCodec;
+import io.coordination.causal.Subscriber;
+import io.coordination.causal.SynchronizerBuilder;
+import io.coordination.channel.Member;
+import io.coordination.channel.Pipe;
+import io.coordination.channel.Transport;
+import io.coordination.discovery.Registry.Entry;
+import io.coordination.test.InMemoryNetwork;
+import io.coordination.test.VirtualTime;
+import io.coordination.time.Moment;
+import io.coordination.time.Scheduler;
+import io.coordination.time.Scheduler.Scheduled;
+import io.coordination.time.TimeSource;
+import java.lang.reflect.Type;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+
+/**
+ * Instances of an application in virtual time, with the production discovery, links and messaging, and a store that may
+ * be slow or unavailable.
+ */
+final class SimulatedCluster {
+    final VirtualTime time = new VirtualTime();
+
+    /** Bandwidth is unlimited, because signatures vary in length and that must not change the run for a seed. */
+    final InMemoryNetwork network = new InMemoryNetwork(time, time, Duration.ofMillis(1), Long.MAX_VALUE);
+
+    final Map<String, Entry> rows = new HashMap<>();
+    final List<SimulatedInstance> running = new ArrayList<>();
+    final SplittableRandom random;
+
+    boolean storeIsUnavailable;
+    boolean firewallDrops;
+    boolean isPolled;
+    int maxLatencyMillis = 2;
+    long statements;
+
+    /** The security settings for instances that are started later. */
+    LinkSecurity security = LinkSecurity.DEFAULT;
+
+    /** Modifies a packet in the store, or drops it by returning null. */
+    UnaryOperator<String> packetFilter = text -> text;
+
+    /** Modifies the details of a registration in the store. */
+    UnaryOperator<String> registrationFilter = details -> details;
+
+    /** Handles direct dials instead of the network, or null to use the network. */
+    Consumer<Pipe.Listener> intercept;
+
+    private final Map<String, SimulatedInstance> mailboxes = new HashMap<>();
+
+    SimulatedCluster(long seed) {
+        random = new SplittableRandom(seed);
+    }
+
+    SimulatedInstance start(String node) {
+        return start(node, Duration.ZERO);
+    }
+
+    SimulatedInstance start(String node, Duration clockAhead) {
+        SimulatedInstance instance = new SimulatedInstance(node, clockAhead);
+        mailboxes.put(instance.address(), instance);
+        running.add(instance);
+        instance.begin();
+        return instance;
+    }
+
+    void advance(long millis) {
+        time.advance(Duration.ofMillis(millis));
+    }
+
+    /** Publishes from each instance, and asserts that all instances receive every message within a second. */
+    void assertAllMessagesDelivered() {
+        List<String> published = running.stream().map(SimulatedInstance::publish).toList();
+        advance(1_000);
+        for (SimulatedInstance instance : running) {
+            assertThat(instance.received)
+                    .as("%s with %s", instance.self, instance.members())
+                    .containsAll(published)
+                    .doesNotHaveDuplicates();
+        }
+    }
+
+    private void statement() {
+        statements++;
+        if (storeIsUnavailable) {
+            throw new IllegalStateException("The store is unavailable.");
+        }
+    }
+
+    final class SimulatedInstance implements Registry, Mailbox {
+        final ProcessId self;
+        final String host;
+        final Discovery discovery;
+        final List<String> received = new ArrayList<>();
+        private final CrossInstanceSynchronizer messages;
+        private final Queue<String> packets = new ArrayDeque<>();
+        private final List<Runnable> missed = new ArrayList<>();
+        private Consumer<String> receiver;
+        private boolean isFrozen;
+        private int publishCount;
+
+        SimulatedInstance(String node, Duration clockAhead) {
+            self = new ProcessId(node, mailboxes.size() + 1);
+            host = "host-" + self.incarnation();
+            TimeSource clock = () -> new Moment(time.nanos(), time.now().micros() + clockAhead.toNanos() / 1_000);
+            Scheduler timer = new Scheduler() {
+                @Override
+                public Scheduled at(long nanos, Runnable task) {
+                    return time.at(nanos, () -> {
+                        if (isFrozen) {
+                            missed.add(task);
+                        } else {
+                            task.run();
+                        }
+                    });
+                }
+
+                @Override
+                public void close() {}
+            };
+            discovery = new Discovery(
+                    self,
+                    "shop",
+                    this,
+                    this,
+                    new Sockets(host),
+                    security,
+                    clock,
+                    timer,
+                    task -> timer.at(time.nanos() + 1_000 + random.nextLong(maxLatencyMillis * 1_000_000L), task));
+            messages = new SynchronizerBuilder(self, new TextCodec())
+                    .channel(discovery.channel())
+                    .timeSource(clock)
+                    .scheduler(timer)
+                    .workers(task -> timer.at(time.nanos(), task))
+                    .farewell(Duration.ZERO)
+                    .build();
+            messages.subscribe(Subscriber.of("talk", String.class, message -> received.add(message.payload())));
+        }
+
+        private void begin() {
+            discovery.channel().start();
+            discovery.register().thenRun(messages::start);
+        }
+
+        String publish() {
+            String text = "confidential " + self + " " + ++publishCount;
+            messages.tryPublish("talk", text);
+            return text;
+        }
+
+        List<Member> members() {
+            return discovery.channel().members();
+        }
+
+        void stop() {
+            running.remove(this);
+            messages.close();
+            discovery.unregister().thenRun(discovery::leave);
+        }
+
+        void kill() {
+            running.remove(this);
+            freeze();
+        }
+
+        void freeze() {
+            isFrozen = true;
+            network.unplug(host);
+        }
+
+        void thaw() {
+            if (isFrozen) {
+                isFrozen = false;
+                network.plugIn(host);
+                // The network has dropped frames, which with TCP means a broken connection
+                network.breakPipes(host);
+                missed.forEach(Runnable::run);
+                missed.clear();
+            }
+        }
+
+        @Override
+        public void put(String id, ProcessId process, String details, Duration lifetime) {
+            statement();
+            long now = time.now().micros();
+            Entry before = rows.get(id);
+            rows.put(
+                    id,
+                    new Entry(
+                            process,
+                            registrationFilter.apply(details),
+                            before != null && before.until() > now ? before.since() : now,
+                            now + lifetime.toNanos() / 1_000));
+        }
+
+        @Override
+        public void remove(String id) {
+            statement();
+            rows.remove(id);
+        }
+
+        @Override
+        public List<Entry> list() {
+            statement();
+            return rows.values().stream()
+                    .filter(row -> row.until() > time.now().micros())
+                    .toList();
+        }
+
+        @Override
+        public String address() {
+            return "%032x".formatted(self.incarnation());
+        }
+
+        @Override
+        public void open(Consumer<String> value) {
+            receiver = value;
+        }
+
+        @Override
+        public void send(List<Packet> sent) {
+            statement();
+            for (Packet packet : sent) {
+                SimulatedInstance to = mailboxes.get(packet.to());
+                String text = packetFilter.apply(packet.text());
+                if (text != null && to != null) {
+                    to.packets.add(text);
+                }
+                if (!isPolled && to != null && !to.isFrozen) {
+                    time.at(time.nanos(), to::drainPackets);
+                }
+            }
+        }
+
+        @Override
+        public boolean poll() {
+            if (isPolled) {
+                statement();
+                drainPackets();
+            }
+            return isPolled;
+        }
+
+        void receive(String packet) {
+            receiver.accept(packet);
+        }
+
+        private void drainPackets() {
+            while (!packets.isEmpty()) {
+                receiver.accept(packets.remove());
+            }
+        }
+    }
+
+    /** A transport with two addresses, the first of which never responds. */
+    private final class Sockets implements DirectTransport {
+        private static final URI UNREACHABLE = InMemoryNetwork.address("silent");
+        private final String host;
+        private final Transport transport;
+
+        Sockets(String host) {
+            this.host = host;
+            this.transport = network.transport(host);
+        }
+
+        @Override
+        public List<URI> addresses() {
+            return List.of(UNREACHABLE, InMemoryNetwork.address(host));
+        }
+
+        @Override
+        public List<URI> toDial(List<URI> registered) {
+            return registered;
+        }
+
+        @Override
+        public void listen(Acceptor acceptor) {
+            transport.listen(acceptor);
+        }
+
+        @Override
+        public void dial(URI address, Pipe.Listener listener) {
+            if (intercept != null) {
+                intercept.accept(listener);
+            } else if (!firewallDrops && !address.equals(UNREACHABLE)) {
+                transport.dial(address, listener);
+            }
+        }
+
+        @Override
+        public void close() {
+            transport.close();
+        }
+    }
+
+    private static final class TextCodec implements PayloadCodec {
+        @Override
+        public byte[] write(Object value) {
+            return value.toString().getBytes(StandardCharsets.UTF_8);
+        }
+
+        @Override
+        public Object read(byte[] bytes, Type type) {
+            return new String(bytes, StandardCharsets.UTF_8);
+        }
+    }
+}

@@ -1,0 +1,47 @@
+package io.coordination.evening;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/** Tests all features together. */
+class BoxOfficeSimulationTests {
+
+    private static final long SEEDS = Long.getLong("walk.seeds", 40);
+
+    /** The minimum event counts per 100 seeds. */
+    private static final Map<String, Long> MIN_COUNTS =
+            Map.of("kills", 50L, "pauses", 100L, "cuts", 100L, "sold", 1_000L, "undone", 50L, "expired", 10L);
+
+    @Test
+    void salesStayConsistentUnderFaults() {
+        long first = Long.getLong("walk.seed", 0);
+        long seeds = Long.getLong("walk.seed") == null ? SEEDS : 1;
+        Map<String, Long> counts = new TreeMap<>();
+        for (long seed = first; seed < first + seeds; seed++) {
+            BoxOfficeSimulation evening = new BoxOfficeSimulation(seed, true);
+            evening.run();
+            evening.counts.forEach((event, count) -> counts.merge(event, count, Long::sum));
+        }
+        System.out.println("evenings: " + seeds + " seeds, " + counts);
+        if (seeds > 1) {
+            MIN_COUNTS.forEach((event, minimum) -> assertThat(counts.getOrDefault(event, 0L) * 100 / seeds)
+                    .as(event)
+                    .isGreaterThan(minimum));
+        }
+    }
+
+    @Test
+    void simulationFindsViolationWithoutFencing() {
+        assertThatThrownBy(() -> {
+                    for (long seed = 0; seed < 1_000; seed++) {
+                        new BoxOfficeSimulation(seed, false).run();
+                    }
+                })
+                .isInstanceOf(AssertionError.class)
+                .hasMessageContaining("Seed");
+    }
+}

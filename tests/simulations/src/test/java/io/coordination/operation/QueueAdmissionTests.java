@@ -1,0 +1,335 @@
+package io.coordination.operation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.coordination.operation.OperationRejectedException.Reason;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Tests operations that find the queue full, have a duplicate id, or have many dependencies. */
+@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class QueueAdmissionTests {
+
+    private final List<String> log = Collections.synchronizedList(new ArrayList<>());
+    private final CountDownLatch proceed = new CountDownLatch(1);
+    private AtomicOperationExecutor executor = AtomicOperationExecutor.create();
+
+    @AfterEach
+    void close() {
+        proceed.countDown();
+        executor.close();
+    }
+
+    private void occupy(OperationExecutorBuilder builder) throws InterruptedException {
+        executor = builder.build();
+        CountDownLatch inside = new CountDownLatch(1);
+        executor.submit(Operation.of("occupies", context -> {
+                    inside.countDown();
+                    proceed.await();
+                    return "done";
+                })
+                .withId("occupies"));
+        inside.await();
+    }
+
+    private Operation<Boolean> named(String name) {
+        return Operation.of(name, context -> log.add(name));
+    }
+
+    private void assertRefused(Operation<?> operation, Reason reason) {
+        assertThatThrownBy(() -> executor.submit(operation))
+                .isInstanceOfSatisfying(
+                        OperationRejectedException.class,
+                        refused -> assertThat(refused.reason()).isEqualTo(reason));
+    }
+
+    @Test
+    void fullQueueReservesCapacityForCriticalOperations() throws Exception {
+        occupy(new OperationExecutorBuilder().queueCapacity(3).reservedForCritical(1));
+        executor.submit(named("a"));
+        executor.submit(named("b"));
+        assertRefused(named("c"), Reason.QUEUE_FULL);
+        assertThatThrownBy(() -> executor.submit(named("c")))
+                .hasMessageContaining("is full: it holds 3 operations, with 1 of its places reserved for critical operations.");
+        OperationHandle<?> critical = executor.submit(named("critical").withPriority(Priority.CRITICAL));
+        assertRefused(named("more critical").withPriority(Priority.CRITICAL), Reason.QUEUE_FULL);
+        assertThat(executor.counts().remaining()).isZero();
+        proceed.countDown();
+        critical.settled().get(30, TimeUnit.SECONDS);
+        assertThat(log.get(0)).isEqualTo("critical");
+    }
+
+    @Test
+    void criticalOperationWithFreeTurnBypassesQueue() throws Exception {
+        occupy(new OperationExecutorBuilder().concurrency(2).queueCapacity(1).reservedForCritical(0));
+        OperationHandle<?> queued = executor.submit(named("queued"));
+        assertThat(executor.submit(named("critical").withPriority(Priority.CRITICAL))
+                        .await())
+                .isTrue();
+        assertThat(queued.state()).isEqualTo(OperationState.QUEUED);
+        assertRefused(named("no room"), Reason.QUEUE_FULL);
+    }
+
+    @Test
+    void newestLowestPriorityOperationIsEvicted() throws Exception {
+        occupy(new OperationExecutorBuilder()
+                .queueCapacity(3)
+                .reservedForCritical(0)
+                .whenFull(WhenFull.EVICT_LOWEST));
+        OperationHandle<?> older = executor.submit(named("older").withPriority(Priority.LOW));
+        OperationHandle<?> younger = executor.submit(named("younger").withPriority(Priority.LOW));
+        executor.submit(named("medium"));
+        assertRefused(named("low").withPriority(Priority.LOW), Reason.QUEUE_FULL);
+        executor.submit(named("high").withPriority(Priority.HIGH));
+        assertThatThrownBy(younger::await)
+                .isInstanceOfSatisfying(
+                        OperationRejectedException.class,
+                        refused -> assertThat(refused.reason()).isEqualTo(Reason.EVICTED));
+        assertThat(older.state()).isEqualTo(OperationState.QUEUED);
+    }
+
+    @Test
+    void dependencyIsNotEvictedForItsDependent() throws Exception {
+        occupy(new OperationExecutorBuilder()
+                .queueCapacity(3)
+                .reservedForCritical(0)
+                .whenFull(WhenFull.EVICT_LOWEST));
+        OperationHandle<?> other = executor.submit(named("other").withPriority(Priority.LOW));
+        executor.submitAll(List.of(
+                named("first").withId("first").withPriority(Priority.LOW),
+                named("second").withId("second").dependsOn("first").withPriority(Priority.LOW)));
+        OperationHandle<Boolean> urgent =
+                executor.submit(named("urgent").dependsOn("second").withPriority(Priority.HIGH));
+        assertThatThrownBy(other::await).isInstanceOf(OperationRejectedException.class);
+        assertRefused(named("more urgent").dependsOn(urgent.id()).withPriority(Priority.CRITICAL), Reason.QUEUE_FULL);
+        proceed.countDown();
+        assertThat(urgent.await()).isTrue();
+        assertThat(log).containsExactly("first", "second", "urgent");
+    }
+
+    @Test
+    void waitingSubmitterIsAdmittedWhenCapacityFrees() throws Exception {
+        occupy(new OperationExecutorBuilder()
+                .queueCapacity(1)
+                .reservedForCritical(0)
+                .whenFull(WhenFull.WAIT)
+                .offerTimeout(Duration.ofMinutes(1)));
+        executor.submit(named("queued"));
+        FutureTask<OperationHandle<Boolean>> waiting = new FutureTask<>(() -> executor.submit(named("waited")));
+        Thread submitter = new Thread(waiting);
+        submitter.start();
+        while (submitter.isAlive() && submitter.getState() != Thread.State.TIMED_WAITING) {
+            Thread.onSpinWait();
+        }
+        assertThat(waiting).isNotDone();
+        proceed.countDown();
+        assertThat(waiting.get(30, TimeUnit.SECONDS).await()).isTrue();
+        assertThat(log).containsExactly("queued", "waited");
+    }
+
+    @Test
+    void waitingSubmittersWithSameIdAreJoined() throws Exception {
+        occupy(new OperationExecutorBuilder()
+                .queueCapacity(1)
+                .reservedForCritical(0)
+                .whenFull(WhenFull.WAIT)
+                .offerTimeout(Duration.ofMinutes(1)));
+        executor.submit(named("queued"));
+        CountDownLatch both = new CountDownLatch(2);
+        Operation<Boolean> same = Operation.of("same", context -> {
+                    both.await();
+                    return log.add("same");
+                })
+                .withId("same")
+                .withOptions(options -> options.withWhenDuplicate(WhenDuplicate.JOIN));
+        List<CompletableFuture<OperationHandle<Boolean>>> submissions = new ArrayList<>();
+        for (int i = 0; i < 2; i++) {
+            CompletableFuture<OperationHandle<Boolean>> submission = new CompletableFuture<>();
+            Thread submitter = new Thread(() -> {
+                try {
+                    submission.complete(executor.submit(same));
+                } catch (RuntimeException refused) {
+                    submission.completeExceptionally(refused);
+                }
+                both.countDown();
+            });
+            submitter.start();
+            while (submitter.getState() != Thread.State.TIMED_WAITING) {
+                Thread.onSpinWait();
+            }
+            submissions.add(submission);
+        }
+        proceed.countDown();
+        assertThat(submissions.get(0).get(30, TimeUnit.SECONDS)).isSameAs(submissions.get(1).get(30, TimeUnit.SECONDS));
+        assertThat(submissions.get(0).join().await()).isTrue();
+        assertThat(log).containsExactly("queued", "same");
+    }
+
+    @Test
+    void waitForCapacityTimesOutAndIsSkippedInsideTurn() throws Exception {
+        occupy(new OperationExecutorBuilder()
+                .queueCapacity(1)
+                .reservedForCritical(0)
+                .whenFull(WhenFull.WAIT)
+                .offerTimeout(Duration.ofMillis(1)));
+        executor.submit(named("queued"));
+        assertRefused(named("too many"), Reason.QUEUE_FULL);
+        executor.close();
+        executor = new OperationExecutorBuilder()
+                .queueCapacity(1)
+                .reservedForCritical(0)
+                .whenFull(WhenFull.WAIT)
+                .offerTimeout(Duration.ofDays(1))
+                .build();
+        executor.execute(Operation.of("within", context -> {
+            executor.submit(named("queued"));
+            assertRefused(named("too many"), Reason.QUEUE_FULL);
+            return "done";
+        }));
+    }
+
+    @Test
+    void duplicateIdIsRejectedJoinedOrReplaced() throws Exception {
+        occupy(new OperationExecutorBuilder());
+        OperationHandle<Boolean> first = executor.submit(named("first").withId("x"));
+        assertRefused(named("second").withId("x"), Reason.DUPLICATE);
+        assertThat(executor.submit(
+                        named("joins").withId("x").withOptions(o -> o.withWhenDuplicate(WhenDuplicate.JOIN))))
+                .isSameAs(first);
+        OperationHandle<Boolean> third = executor.submit(
+                named("replaces").withId("x").withOptions(o -> o.withWhenDuplicate(WhenDuplicate.REPLACE)));
+        assertThatThrownBy(first::await).isInstanceOf(OperationCancelledException.class);
+        assertRefused(
+                named("replaces a running one")
+                        .withId("occupies")
+                        .withOptions(o -> o.withWhenDuplicate(WhenDuplicate.REPLACE)),
+                Reason.DUPLICATE);
+        proceed.countDown();
+        assertThat(third.await()).isTrue();
+        third.settled().get(30, TimeUnit.SECONDS);
+        assertThat(executor.submit(named("again").withId("x")).await()).isTrue();
+        assertThat(log).containsExactly("replaces", "again");
+    }
+
+    @Test
+    void batchIsAcceptedAtomically() throws Exception {
+        occupy(new OperationExecutorBuilder().queueCapacity(3).reservedForCritical(0));
+        assertThatThrownBy(() -> executor.submitAll(List.of(named("a"), named("b"), named("c"), named("d"))))
+                .isInstanceOf(OperationRejectedException.class);
+        assertThat(executor.counts().remaining()).isEqualTo(3);
+        assertThatThrownBy(() -> executor.submitAll(
+                        List.of(named("a").withId("a"), named("b").dependsOn("nobody"))))
+                .isInstanceOfSatisfying(OperationRejectedException.class, refused -> {
+                    assertThat(refused.reason()).isEqualTo(Reason.UNKNOWN_DEPENDENCY);
+                    assertThat(refused.path()).last().isEqualTo("nobody");
+                });
+        assertThat(executor.find("a")).isEmpty();
+        assertThat(executor.submitAll(List.of(
+                        named("b").withId("b").dependsOn("a"), named("a").withId("a"))))
+                .hasSize(2);
+    }
+
+    @Test
+    void invalidIdsAreRejectedImmediately() {
+        assertThatThrownBy(() -> named("x").withId("x".repeat(257)))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("257");
+        assertThatThrownBy(() -> named("x").withId(" ")).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> named("x").withId(nullString())).isInstanceOf(NullPointerException.class);
+        assertThatThrownBy(() -> named("x").dependsOn(nullString())).isInstanceOf(NullPointerException.class);
+        assertThatThrownBy(() -> named("")).isInstanceOf(IllegalArgumentException.class);
+    }
+
+    @SuppressWarnings("NullAway") // simulates a caller without null checks
+    private static String nullString() {
+        return null;
+    }
+
+    @Test
+    void dependenciesAreLimitedToTenThousand() throws Exception {
+        int count = Operation.MOST_DEPENDENCIES;
+        occupy(new OperationExecutorBuilder().queueCapacity(2 * count).remember(3 * count, Duration.ofMinutes(10)));
+        List<Operation<?>> first = new ArrayList<>();
+        IntStream.range(0, count)
+                .forEach(i -> first.add(Operation.of("first", context -> 1).withId("f" + i)));
+        executor.submitAll(first);
+        String[] ids = IntStream.range(0, count).mapToObj(i -> "f" + i).toArray(String[]::new);
+        OperationHandle<Boolean> last = executor.submit(named("last").dependsOn(ids));
+        assertThatThrownBy(() -> named("too many").dependsOn(ids).dependsOn("occupies"))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("10000");
+        proceed.countDown();
+        assertThat(last.await()).isTrue();
+    }
+
+    @Test
+    void longDependencyChainIsSkippedWithoutRecursion() throws Exception {
+        int count = 10_000;
+        occupy(new OperationExecutorBuilder().queueCapacity(2 * count));
+        List<Operation<?>> chain = new ArrayList<>();
+        IntStream.range(0, count)
+                .forEach(i -> chain.add(named("link").withId("c" + i).dependsOn(i == 0 ? "occupies" : "c" + (i - 1))));
+        List<OperationHandle<?>> handles = executor.submitAll(chain);
+        executor.find("occupies").orElseThrow().cancel("the first link breaks");
+        OperationHandle<?> last = handles.get(count - 1);
+        assertThatThrownBy(last::await).isInstanceOfSatisfying(DependencyFailedException.class, skipped -> {
+            assertThat(skipped.path()).startsWith("c9999", "c9998").endsWith("occupies");
+            assertThat(skipped.path()).hasSizeLessThan(100);
+        });
+        assertThat(executor.counts().waiting()).isZero();
+        assertThat(log).isEmpty();
+    }
+
+    @Test
+    void busyKeyDoesNotBlockOtherKeys() throws Exception {
+        executor = new OperationExecutorBuilder().concurrency(3).build();
+        CountDownLatch inside = new CountDownLatch(1);
+        executor.submit(Operation.of("a", context -> {
+                    inside.countDown();
+                    proceed.await();
+                    return "a";
+                })
+                .withKey("a"));
+        inside.await();
+        OperationHandle<?> sameKey =
+                executor.submit(named("same key").withKey("a").withPriority(Priority.HIGH));
+        assertThat(executor.submit(named("other key").withKey("b")).await()).isTrue();
+        assertThat(sameKey.state()).isEqualTo(OperationState.QUEUED);
+    }
+
+    @Test
+    void keysAcquiredInOppositeOrderAreADeadlock() throws Exception {
+        executor = new OperationExecutorBuilder().concurrency(3).build();
+        CountDownLatch both = new CountDownLatch(2);
+        List<OperationHandle<String>> handles = new ArrayList<>();
+        for (String[] keys : List.of(new String[] {"a", "b"}, new String[] {"b", "a"})) {
+            handles.add(executor.submit(Operation.of("outer", context -> {
+                        both.countDown();
+                        both.await();
+                        return context.execute(
+                                Operation.of("inner", inner -> "inner").withKey(keys[1]));
+                    })
+                    .withKey(keys[0])));
+        }
+        int deadlocks = 0;
+        for (OperationHandle<String> handle : handles) {
+            try {
+                assertThat(handle.await()).isEqualTo("inner");
+            } catch (OperationDeadlockException deadlock) {
+                deadlocks++;
+            }
+        }
+        assertThat(deadlocks).isEqualTo(1);
+    }
+}

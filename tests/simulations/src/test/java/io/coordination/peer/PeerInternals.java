@@ -1,0 +1,33 @@
+package io.coordination.peer;
+
+import io.coordination.lock.Resource;
+import io.coordination.time.Moment;
+import java.lang.reflect.Field;
+
+/** Gives tests access to the internal state of a member, which is not visible to users. */
+public final class PeerInternals {
+
+    private PeerInternals() {}
+
+    /** Returns the number of processes that are waiting for the resource at this member's voter. */
+    public static int waiting(PeerLeaseStore member, Resource resource) {
+        Voter voter = node(member).voter();
+        VoterRecord record = voter == null ? null : voter.record(resource);
+        return record == null ? 0 : record.waiting();
+    }
+
+    /** Whether the process may act as the holder, according to whichever of its two clocks has advanced more. */
+    static boolean isHeld(Claim claim, Moment now) {
+        return !claim.ended && claim.countsFrom != null && now.nanosSince(claim.countsFrom) < claim.authority();
+    }
+
+    private static PeerNode node(PeerLeaseStore member) {
+        try {
+            Field node = PeerLeaseStore.class.getDeclaredField("node");
+            node.setAccessible(true);
+            return (PeerNode) node.get(member);
+        } catch (ReflectiveOperationException failure) {
+            throw new LinkageError(failure.getMessage(), failure);
+        }
+    }
+}

@@ -1,0 +1,106 @@
+package io.coordination.process;
+
+import io.coordination.election.InstanceCoordinator;
+import io.coordination.election.Leader;
+import io.coordination.election.Leadership;
+import io.coordination.election.LeadershipListener;
+import io.coordination.election.NotLeaderException;
+import io.coordination.lock.LeaseLostException;
+import io.coordination.process.Line.Kind;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.context.event.EventListener;
+
+/**
+ * The leader's workload. It writes with its term, treating the group like a seat that it holds for as long as it leads.
+ */
+class LeaderWorkload implements LeadershipListener {
+
+    static final String GROUP = "work";
+
+    private static final int WRITE_INTERVAL_MILLIS = 50;
+
+    private final InstanceCoordinator coordinator;
+    private final Ledger ledger;
+    private final Reporter voice;
+
+    /** A lower bound on the time at which any lease was granted. */
+    private final long createdAt = System.nanoTime();
+
+    private final CountDownLatch stopped = new CountDownLatch(1);
+    private volatile @Nullable LeaseSession turn;
+    private long ending;
+
+    LeaderWorkload(InstanceCoordinator coordinator, Ledger ledger, Reporter voice) {
+        this.coordinator = coordinator;
+        this.ledger = ledger;
+        this.voice = voice;
+    }
+
+    @Override
+    public void elected(Leadership leadership) {
+        LeaseSession started = new LeaseSession(voice, ledger, leadership.lease(), createdAt, "leads");
+        started.begin();
+        turn = started;
+    }
+
+    @Override
+    public void revoked(Leadership leadership) {
+        LeaseSession ended = turn;
+        if (ended != null) {
+            ending = ended.reportReleasing();
+        }
+    }
+
+    /** Also called after the lease has been released. */
+    @Override
+    public void changed(String group, @Nullable Leader leader) {
+        LeaseSession ended = turn;
+        if (ended != null && ending != 0) {
+            ended.reportReleased(ending);
+            turn = null;
+            ending = 0;
+        }
+    }
+
+    @EventListener
+    void begin(ApplicationReadyEvent ready) {
+        Thread worker = new Thread(this::work, "leader");
+        worker.setDaemon(true);
+        worker.start();
+    }
+
+    @EventListener
+    void end(ContextClosedEvent closed) {
+        stopped.countDown();
+    }
+
+    private void work() {
+        try {
+            while (!stopped.await(WRITE_INTERVAL_MILLIS, TimeUnit.MILLISECONDS)) {
+                write();
+            }
+        } catch (InterruptedException | RuntimeException failure) {
+            voice.report(Kind.BROKEN, "leader: " + failure);
+        }
+    }
+
+    private void write() throws InterruptedException {
+        try {
+            coordinator.<Void, RuntimeException>callAsLeader(GROUP, leadership -> {
+                LeaseSession current = turn;
+                // The elected callback may not have run yet
+                if (current != null && current.lease().token().equals(leadership.term())) {
+                    current.write();
+                    current.reportHeld();
+                }
+                return null;
+            });
+        } catch (NotLeaderException | LeaseLostException notLeader) {
+            // Another instance is the leader
+        }
+    }
+}

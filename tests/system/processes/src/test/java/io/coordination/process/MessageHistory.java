@@ -1,0 +1,141 @@
+package io.coordination.process;
+
+import io.coordination.process.Line.Kind;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * The messages that instances have published and received. It derives the causal past of each message from the order in
+ * which each process reported its events, so ordering needs no clock. Not thread-safe.
+ */
+final class MessageHistory {
+
+    private final Map<Run, ProcessLog> processLogs = new LinkedHashMap<>();
+    private final Map<String, Integer> numbers = new HashMap<>();
+    private final List<BitSet> past = new ArrayList<>();
+    private final Map<String, Long> publishedAt = new HashMap<>();
+    private final Map<String, Run> publishers = new HashMap<>();
+    private final Set<String> receivedElsewhere = new HashSet<>();
+    private final List<String> violations = new ArrayList<>();
+
+    void add(Run run, Kind kind, String message) {
+        processLogs.computeIfAbsent(run, each -> new ProcessLog()).events.add(new Event(kind, message));
+    }
+
+    void add(Run run, Line line) {
+        if (line.kind() == Kind.SAID) {
+            publishedAt.put(line.detail(), line.at());
+        }
+        add(run, line.kind(), line.detail());
+    }
+
+    /**
+     * Returns the violations among all events reported so far. A message that was received before its publisher's own
+     * line was read is checked on the next call.
+     */
+    List<String> violations() {
+        replayAll();
+        return List.copyOf(violations);
+    }
+
+    private void replayAll() {
+        boolean progressed = true;
+        while (progressed) {
+            progressed = false;
+            for (Map.Entry<Run, ProcessLog> each : processLogs.entrySet()) {
+                progressed |= replay(each.getKey(), each.getValue());
+            }
+        }
+    }
+
+    /**
+     * Returns the messages, among those reported so far, that all instances should receive. A killed process loses the
+     * messages that had not reached another process.
+     */
+    Set<String> published() {
+        replayAll();
+        return publishers.keySet().stream()
+                .filter(message -> !publishers.get(message).isKilled || receivedElsewhere.contains(message))
+                .collect(Collectors.toSet());
+    }
+
+    /** The messages that were published between two times of {@link System#nanoTime}. */
+    Set<String> published(long from, long until) {
+        return published().stream()
+                .filter(message -> publishedAt.getOrDefault(message, Long.MIN_VALUE) > from)
+                .filter(message -> publishedAt.getOrDefault(message, Long.MAX_VALUE) < until)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /**
+     * Returns the messages published since {@code from} that a process has not received: those published up to
+     * {@code until}, and later ones whose successors it has received.
+     */
+    Set<String> missed(Run run, long from, long until) {
+        Set<String> due = published(from, until);
+        ProcessLog processLog = processLogs.getOrDefault(run, new ProcessLog());
+        return published(from, Long.MAX_VALUE).stream()
+                .filter(message -> {
+                    int number = Objects.requireNonNull(numbers.get(message));
+                    return !processLog.received.get(number) && (due.contains(message) || processLog.pastOfReceived.get(number));
+                })
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private boolean replay(Run run, ProcessLog processLog) {
+        boolean progressed = false;
+        for (Event next = processLog.events.peek(); next != null; next = processLog.events.peek()) {
+            Integer message = numbers.get(next.message);
+            if (next.kind == Kind.SAID) {
+                numbers.put(next.message, past.size());
+                publishers.put(next.message, run);
+                past.add((BitSet) processLog.known.clone());
+                processLog.known.set(past.size() - 1);
+            } else if (message == null) {
+                return progressed;
+            } else if (next.kind == Kind.HEARD) {
+                receive(run, processLog, next.message, message);
+            } else {
+                publishers.remove(next.message);
+            }
+            processLog.events.remove();
+            progressed = true;
+        }
+        return progressed;
+    }
+
+    private void receive(Run run, ProcessLog processLog, String text, int message) {
+        if (processLog.received.get(message)) {
+            violations.add(run + " has received " + text + " twice.");
+        } else if (processLog.pastOfReceived.get(message)) {
+            violations.add(run + " has received " + text + " after a message that causally depends on it.");
+        }
+        if (!run.equals(publishers.get(text))) {
+            receivedElsewhere.add(text);
+        }
+        processLog.received.set(message);
+        processLog.pastOfReceived.or(past.get(message));
+        processLog.known.or(past.get(message));
+        processLog.known.set(message);
+    }
+
+    private record Event(Kind kind, String message) {}
+
+    private static final class ProcessLog {
+        private final Queue<Event> events = new ArrayDeque<>();
+        private final BitSet known = new BitSet();
+        private final BitSet received = new BitSet();
+        private final BitSet pastOfReceived = new BitSet();
+    }
+}

@@ -1,0 +1,82 @@
+package io.coordination.process;
+
+import io.coordination.annotation.CausalListener;
+import io.coordination.causal.CrossInstanceSynchronizer;
+import io.coordination.causal.MessageRefusedException;
+import io.coordination.causal.PublishOptions;
+import io.coordination.process.Line.Kind;
+import java.time.Duration;
+import java.util.Random;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.context.event.EventListener;
+
+/**
+ * Periodically publishes a message to all instances, and reports to the parent process what it publishes and receives,
+ * in order.
+ */
+class MessageLoad {
+
+    private static final Logger log = LoggerFactory.getLogger(MessageLoad.class);
+
+    private final CrossInstanceSynchronizer messages;
+    private final Reporter voice;
+    private final String writer;
+    private final Random random;
+    private final int maxPauseMillis;
+    private final CountDownLatch stopped = new CountDownLatch(1);
+    private final Thread publisher = new Thread(this::talk, "talker");
+
+    MessageLoad(CrossInstanceSynchronizer messages, Reporter voice, String writer, long seed, int maxPauseMillis) {
+        this.messages = messages;
+        this.voice = voice;
+        this.writer = writer;
+        this.random = new Random(seed);
+        this.maxPauseMillis = maxPauseMillis;
+    }
+
+    /** Any message that is published afterwards, here or on another instance, is causally after this one. */
+    @CausalListener("talk")
+    void onMessage(String text) {
+        voice.report(Kind.HEARD, text);
+    }
+
+    @EventListener
+    void begin(ApplicationReadyEvent ready) {
+        publisher.setDaemon(true);
+        publisher.start();
+    }
+
+    /** Waits for the last message, so that each announced one is published or reported as refused. */
+    @EventListener
+    void end(ContextClosedEvent closed) throws InterruptedException {
+        stopped.countDown();
+        publisher.join();
+    }
+
+    private void talk() {
+        try {
+            for (int number = 1; !stopped.await(random.nextInt(maxPauseMillis), TimeUnit.MILLISECONDS); number++) {
+                publish(writer + ":" + number);
+            }
+        } catch (InterruptedException | RuntimeException failure) {
+            voice.report(Kind.BROKEN, "talk: " + failure);
+        }
+    }
+
+    private void publish(String text) {
+        // Report the message before any instance can receive it
+        voice.report(Kind.SAID, text);
+        try {
+            Object unused =
+                    messages.publish("talk", text, PublishOptions.defaults().withWaitAtMost(Duration.ZERO));
+        } catch (MessageRefusedException refused) {
+            log.info("The message {} was refused: {}", text, refused.reason());
+            voice.report(Kind.UNSAID, text);
+        }
+    }
+}

@@ -1,7 +1,0 @@
-package io.coordination.process;
-
-/** The ways in which instances can be linked. */
-enum Way {
-    DIRECT,
-    STORE
-}
