@@ -24,8 +24,9 @@ public record ProcessId(String nodeId, long incarnation) implements Comparable<P
                 || !isPrintableAscii(nodeId)
                         && (nodeId.chars().anyMatch(Character::isISOControl)
                                 || !StandardCharsets.UTF_8.newEncoder().canEncode(nodeId))) {
-            throw new IllegalArgumentException(
-                    "A node id must have 1 to " + LONGEST_NODE_ID + " characters, must not be blank, and must not contain control characters or" + " unpaired surrogates. Set coordination.node-id to a valid name.");
+            throw new IllegalArgumentException("A node id must have 1 to " + LONGEST_NODE_ID
+                    + " characters, must not be blank, and must not contain control characters or"
+                    + " unpaired surrogates. Set coordination.node-id to a valid name.");
         }
         if (incarnation < 0) {
             throw new IllegalArgumentException("The incarnation must not be negative, but was " + incarnation + ".");

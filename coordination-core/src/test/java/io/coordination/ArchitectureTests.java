@@ -325,7 +325,8 @@ class ArchitectureTests {
             .orShould()
             .accessTargetWhere(describe("uses randomness", ArchitectureTests::usesRandomness))
             .orShould()
-            .dependOnClassesThat(describe("provide threads or randomness", ArchitectureTests::providesThreadsOrRandomness))
+            .dependOnClassesThat(
+                    describe("provide threads or randomness", ArchitectureTests::providesThreadsOrRandomness))
             .allowEmptyShould(true);
 
     @ArchTest
@@ -375,9 +376,7 @@ class ArchitectureTests {
                 unmarked.add(type.getPackageName());
             }
         }
-        assertThat(unmarked)
-                .as("packages without a @NullMarked package-info")
-                .isEmpty();
+        assertThat(unmarked).as("packages without a @NullMarked package-info").isEmpty();
     }
 
     @Test
@@ -412,7 +411,8 @@ class ArchitectureTests {
                 || name.equals("completeOnTimeout")
                 || name.equals("delayedExecutor")
                 || name.endsWith("Async") && !hasParameter(access, Executor.class);
-        return owner.isAssignableTo(Thread.class) || owner.isAssignableTo(CompletableFuture.class) && usesDefaultExecutor;
+        return owner.isAssignableTo(Thread.class)
+                || owner.isAssignableTo(CompletableFuture.class) && usesDefaultExecutor;
     }
 
     private static boolean usesRandomness(JavaAccess<?> access) {

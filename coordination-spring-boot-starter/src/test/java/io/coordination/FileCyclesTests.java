@@ -45,7 +45,8 @@ class FileCyclesTests {
     void onlyAllowedCyclesExist() {
         for (JavaClass type : ProductClasses.ALL) {
             for (Dependency dependency : type.getDirectDependenciesFromSelf()) {
-                dependencies.computeIfAbsent(file(type), first -> new HashSet<>())
+                dependencies
+                        .computeIfAbsent(file(type), first -> new HashSet<>())
                         .add(file(dependency.getTargetClass().getBaseComponentType()));
             }
         }

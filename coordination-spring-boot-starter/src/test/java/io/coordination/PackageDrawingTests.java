@@ -43,10 +43,14 @@ class PackageDrawingTests {
             for (Dependency dependency : from.getDirectDependenciesFromSelf()) {
                 String source = topLevelPackage(from);
                 String target = topLevelPackage(dependency.getTargetClass());
-                boolean isDrawn =
-                        !source.isEmpty() && !target.isEmpty() && !source.equals(target) && !SHARED_PACKAGES.contains(target);
+                boolean isDrawn = !source.isEmpty()
+                        && !target.isEmpty()
+                        && !source.equals(target)
+                        && !SHARED_PACKAGES.contains(target);
                 if (isDrawn) {
-                    actualDependencies.computeIfAbsent(source, key -> new TreeSet<>()).add(target);
+                    actualDependencies
+                            .computeIfAbsent(source, key -> new TreeSet<>())
+                            .add(target);
                 }
             }
         }

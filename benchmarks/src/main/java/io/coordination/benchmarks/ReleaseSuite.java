@@ -38,7 +38,8 @@ final class ReleaseSuite {
         measure("a state transition", StateBenchmark.class, "stateManager", 1);
         measure("a vector clock merge", ClockBenchmark.class, "merge", 1);
         Page page = new Page("Time compared with release " + RELEASE.getFileName());
-        page.paragraph("Each figure is the time of the current code divided by the time of the released jars in the" + " next fork.");
+        page.paragraph("Each figure is the time of the current code divided by the time of the released jars in the"
+                + " next fork.");
         goals.addTo(page);
         return page;
     }

@@ -18,7 +18,8 @@ final class Suites {
             lock("lease", "**lease**"));
 
     private static final String REENTRANT_LOCK_NOTE =
-            "A `ReentrantLock` has no lease, token, holder, wait limit or observer." + " It is included as the best that the machine can achieve.";
+            "A `ReentrantLock` has no lease, token, holder, wait limit or observer."
+                    + " It is included as the best that the machine can achieve.";
 
     private Suites() {}
 
@@ -43,8 +44,13 @@ final class Suites {
                                 named("32 threads, 1,024 names", 32, 1024)),
                         List.of(
                                 REENTRANT_LOCK_NOTE,
-                                "Times cover all threads together: the duration of the run divided by" + " its total number of operations.",
-                                "Leases are granted in request order, as with a fair lock." + " An unfair lock, and the registry that is built from unfair locks," + " let the running thread reacquire the lock before a waiter wakes up." + " This causes fewer context switches, but a waiter can be delayed" + " indefinitely.",
+                                "Times cover all threads together: the duration of the run divided by"
+                                        + " its total number of operations.",
+                                "Leases are granted in request order, as with a fair lock."
+                                        + " An unfair lock, and the registry that is built from unfair locks,"
+                                        + " let the running thread reacquire the lock before a waiter wakes up."
+                                        + " This causes fewer context switches, but a waiter can be delayed"
+                                        + " indefinitely.",
                                 "In every subject except the lease, the 1,024 names share 256 locks.")),
                 new Suite(
                         "annotation",
@@ -65,7 +71,9 @@ final class Suites {
                         List.of(new Setting("One thread", 1, Map.of())),
                         List.of(
                                 "Meters and history are enabled, including for the programmatic calls.",
-                                "The annotations of the other libraries are backed only by an entry in" + " a `ConcurrentHashMap`, with no expiry and no waiting." + " Their times therefore measure the annotation alone.")));
+                                "The annotations of the other libraries are backed only by an entry in"
+                                        + " a `ConcurrentHashMap`, with no expiry and no waiting."
+                                        + " Their times therefore measure the annotation alone.")));
     }
 
     private static Subject lock(String method, String label) {

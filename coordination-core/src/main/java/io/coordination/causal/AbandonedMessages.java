@@ -104,9 +104,7 @@ final class AbandonedMessages {
                     || failure.getCause() instanceof NotConfirmedException
                     || failure.getCause() instanceof MessageRefusedException;
             log.atLevel(isStopping ? Level.DEBUG : Level.WARN)
-                    .log(
-                            "Could not scan the outbox for messages of terminated instances: {}",
-                            failure.toString());
+                    .log("Could not scan the outbox for messages of terminated instances: {}", failure.toString());
         }
         if (isClosed) {
             release();

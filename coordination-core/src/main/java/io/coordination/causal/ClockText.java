@@ -56,6 +56,7 @@ final class ClockText {
 
     private static IllegalArgumentException malformed(String text, String entry) {
         return new IllegalArgumentException(
-                "A vector clock must have the form a:3,b:1, sorted and with each member listed once," + " but \"" + LogText.of(entry) + "\" in \"" + LogText.of(text) + "\" is not a valid entry.");
+                "A vector clock must have the form a:3,b:1, sorted and with each member listed once," + " but \""
+                        + LogText.of(entry) + "\" in \"" + LogText.of(text) + "\" is not a valid entry.");
     }
 }

@@ -63,7 +63,8 @@ final class CommitStage<T> extends CompletableFuture<T> {
     private void ensureCanComplete() {
         if (!isDone() && committer.get() == CALLER.get()) {
             throw new IllegalStateException(
-                    "The message is sent after the commit, but this thread waits for it within the" + " transaction. Wait after the commit.");
+                    "The message is sent after the commit, but this thread waits for it within the"
+                            + " transaction. Wait after the commit.");
         }
     }
 }

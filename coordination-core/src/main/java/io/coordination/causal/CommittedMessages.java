@@ -73,7 +73,10 @@ class CommittedMessages {
         throw refusals.of(
                 message.topic(),
                 Reason.NO_ROOM,
-                "Messages of open transactions, and committed messages waiting for other instances," + " have reached the limit of " + bytes + " bytes. Publish less in one transaction, see /actuator/coordination for the instances" + " that are behind, or raise coordination.messages.unhandled-bytes.",
+                "Messages of open transactions, and committed messages waiting for other instances,"
+                        + " have reached the limit of " + bytes
+                        + " bytes. Publish less in one transaction, see /actuator/coordination for the instances"
+                        + " that are behind, or raise coordination.messages.unhandled-bytes.",
                 interrupt);
     }
 
@@ -175,7 +178,8 @@ class CommittedMessages {
                 if (!isTransient(failure)) {
                     log.atLevel(staysInOutbox(message, failure) ? Level.DEBUG : Level.WARN)
                             .log(
-                                    "A message to the topic \"{}\" was committed, but this instance" + " cannot publish it: {}",
+                                    "A message to the topic \"{}\" was committed, but this instance"
+                                            + " cannot publish it: {}",
                                     message.topic(),
                                     failure.getMessage());
                     end(message, null, message.notPublished(failure));

@@ -48,7 +48,9 @@ final class Digests {
      * lists them all.
      */
     private long changeDelay() {
-        return Math.max(MIN_CHANGE_DELAY, Math.min(RemoteProcess.STALL_TIMEOUT / 2, processes.remotes.size() * MIN_CHANGE_DELAY / 10));
+        return Math.max(
+                MIN_CHANGE_DELAY,
+                Math.min(RemoteProcess.STALL_TIMEOUT / 2, processes.remotes.size() * MIN_CHANGE_DELAY / 10));
     }
 
     void sendBy(long nanos) {
@@ -109,8 +111,9 @@ final class Digests {
             boolean isBusy = processes.logs.values().stream().anyMatch(log -> log.handled() < log.delivered());
             for (RemoteProcess remote : due) {
                 long backoff = Math.min(MAX_INTERVAL, Math.max(MIN_INTERVAL, 2 * remote.digestPause));
-                remote.digestPause =
-                        isBusy ? Math.max(RemoteProcess.STALL_TIMEOUT / 4, changeDelay()) : isBroadcastDue ? MIN_INTERVAL : backoff;
+                remote.digestPause = isBusy
+                        ? Math.max(RemoteProcess.STALL_TIMEOUT / 4, changeDelay())
+                        : isBroadcastDue ? MIN_INTERVAL : backoff;
                 remote.nextDigestAt = now + remote.digestPause;
             }
             send(due, phase);

@@ -115,7 +115,8 @@ final class EffectRunner implements Outlet {
 
     @Override
     public void takeCut(ProcessId requester, long attempt, Cut cut) {
-        Consumer<byte[]> onCutTaken = bytes -> stepper.act(now -> broadcast.cutRequests.onCutTaken(requester, attempt, bytes));
+        Consumer<byte[]> onCutTaken =
+                bytes -> stepper.act(now -> broadcast.cutRequests.onCutTaken(requester, attempt, bytes));
         List<SubscriberQueue> withState = queues.withState();
         if (withState.isEmpty()) {
             stepper.afterwards(() -> onCutTaken.accept(transfers.write(cut)));

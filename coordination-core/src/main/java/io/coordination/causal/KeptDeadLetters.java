@@ -49,7 +49,8 @@ public final class KeptDeadLetters {
     /** Creates a buffer that retains at most the given number of letters. Pass it to a {@link SynchronizerBuilder}. */
     public KeptDeadLetters(int capacity) {
         if (capacity < 1) {
-            throw new IllegalArgumentException("The number of dead letters to keep must be at least 1, but was " + capacity + ".");
+            throw new IllegalArgumentException(
+                    "The number of dead letters to keep must be at least 1, but was " + capacity + ".");
         }
         this.capacity = capacity;
     }
@@ -95,7 +96,8 @@ public final class KeptDeadLetters {
                 || target.status().subscribers().stream()
                         .noneMatch(each -> each.name().equals(letter.subscriber())
                                 && each.topic().equals(letter.topic()))) {
-            throw new IllegalStateException("This instance has no subscriber \"" + letter.subscriber() + "\" of the topic \"" + letter.topic() + "\" to which the dead letter could be redelivered.");
+            throw new IllegalStateException("This instance has no subscriber \"" + letter.subscriber()
+                    + "\" of the topic \"" + letter.topic() + "\" to which the dead letter could be redelivered.");
         }
         ProcessId self = target.status().process();
         String request = self + "#" + lastRequest.incrementAndGet();

@@ -414,13 +414,16 @@ final class KnownProcesses {
      * @param unlinked see {@link #notLinkedTo}
      * @param allDigestsCoverAllSenders if false, the digest confirms only the messages that all processes have handled
      */
-    Progress progress(SenderLog log, RemoteProcess to, List<RemoteProcess> unlinked, boolean allDigestsCoverAllSenders) {
+    Progress progress(
+            SenderLog log, RemoteProcess to, List<RemoteProcess> unlinked, boolean allDigestsCoverAllSenders) {
         long deliveredAround = log.delivered();
         long handledAround = allDigestsCoverAllSenders ? log.handled() : log.forgotten();
         for (RemoteProcess remote : unlinked) {
             Progress remoteProgress = remote.progress(log.sender);
-            deliveredAround = remote.isStopped ? deliveredAround : Math.min(deliveredAround, remoteProgress.delivered());
-            handledAround = allDigestsCoverAllSenders ? Math.min(handledAround, remoteProgress.handled()) : handledAround;
+            deliveredAround =
+                    remote.isStopped ? deliveredAround : Math.min(deliveredAround, remoteProgress.delivered());
+            handledAround =
+                    allDigestsCoverAllSenders ? Math.min(handledAround, remoteProgress.handled()) : handledAround;
         }
         // The messages of departed senders count as handled, so causally earlier messages must count as handled too
         handledAround = Math.max(handledAround, log.forgotten());

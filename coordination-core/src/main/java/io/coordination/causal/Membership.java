@@ -51,7 +51,8 @@ final class Membership {
     /** Called when a later process with the same node id has joined. */
     void replaced(ProcessId successor) {
         for (RemoteProcess each : List.copyOf(processes.remotes.values())) {
-            if (each.process.nodeId().equals(successor.nodeId()) && each.process.incarnation() < successor.incarnation()) {
+            if (each.process.nodeId().equals(successor.nodeId())
+                    && each.process.incarnation() < successor.incarnation()) {
                 leave(each, Reason.REPLACED);
             }
         }
@@ -106,7 +107,8 @@ final class Membership {
         }
         forgottenAtLastCheck = processes.own.forgotten();
         // Messages for stalled processes do not count toward the window, but they are retained and may exceed the limit
-        boolean isRetainingTooMuch = isFull && processes.own.known() - processes.handledByResponsive(now) < settings.window();
+        boolean isRetainingTooMuch =
+                isFull && processes.own.known() - processes.handledByResponsive(now) < settings.window();
         boolean hasChanged = false;
         for (RemoteProcess remote : List.copyOf(processes.remotes.values())) {
             Reason reason = evictionReason(remote, isFull, isRetainingTooMuch, now);
@@ -127,7 +129,8 @@ final class Membership {
         return hasChanged;
     }
 
-    private @Nullable Reason evictionReason(RemoteProcess remote, boolean isFull, boolean isRetainingTooMuch, long now) {
+    private @Nullable Reason evictionReason(
+            RemoteProcess remote, boolean isFull, boolean isRetainingTooMuch, long now) {
         long timeout = settings.patience().toNanos();
         if (!remote.linked) {
             long maxUnlinkedTime = isRetainingTooMuch ? Math.min(timeout, RemoteProcess.STALL_TIMEOUT) : timeout;

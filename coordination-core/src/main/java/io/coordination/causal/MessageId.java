@@ -14,8 +14,7 @@ public record MessageId(ProcessId sender, long number) {
     public MessageId {
         Objects.requireNonNull(sender, "sender");
         if (number < 1) {
-            throw new IllegalArgumentException(
-                    "The message number must be at least 1, but was " + number + ".");
+            throw new IllegalArgumentException("The message number must be at least 1, but was " + number + ".");
         }
     }
 

@@ -45,7 +45,8 @@ final class MessageLog implements MessageObserver {
                 ? "its payload cannot be read as the type that the subscriber declared"
                 : "its handler failed " + letter.attempts() + " times";
         log.error(
-                "{} has given up on {} of topic {}: {}. Later messages are still handled." + " Fix the cause, and redeliver the dead letter if it is still needed.",
+                "{} has given up on {} of topic {}: {}. Later messages are still handled."
+                        + " Fix the cause, and redeliver the dead letter if it is still needed.",
                 letter.subscriber(),
                 letter.id(),
                 letter.topic(),
@@ -84,7 +85,9 @@ final class MessageLog implements MessageObserver {
     @Override
     public void left(MemberLeft left) {
         if (left.reason() == MemberLeft.Reason.REPLACED) {
-            log.info("No longer waiting for {}: it was replaced by a later process with the same node id.", left.process());
+            log.info(
+                    "No longer waiting for {}: it was replaced by a later process with the same node id.",
+                    left.process());
         } else if (left.firstUnhandled() == 0) {
             log.info(
                     "No longer waiting for {} ({}). It has handled all messages from this instance.",
@@ -94,7 +97,8 @@ final class MessageLog implements MessageObserver {
             // A process that shuts down is expected to miss the last messages
             log.atLevel(left.reason() == MemberLeft.Reason.GOODBYE ? Level.INFO : Level.WARN)
                     .log(
-                            "No longer waiting for {} ({}). It has not handled messages {} to {} from" + " this instance.",
+                            "No longer waiting for {} ({}). It has not handled messages {} to {} from"
+                                    + " this instance.",
                             left.process(),
                             left.reason(),
                             left.firstUnhandled(),
@@ -104,7 +108,8 @@ final class MessageLog implements MessageObserver {
 
     @Override
     public void leftEarly() {
-        log.warn("This instance is shutting down before other instances have confirmed its last messages." + " They may miss some.");
+        log.warn("This instance is shutting down before other instances have confirmed its last messages."
+                + " They may miss some.");
     }
 
     @Override

@@ -66,8 +66,8 @@ public record MessageSettings(int window, long unhandledBytes, long bufferedByte
 
     private static void requireAtLeastOnePayload(long bytes, String name) {
         if (bytes < LARGEST_PAYLOAD) {
-            throw new IllegalArgumentException(
-                    name + " must be at least " + LARGEST_PAYLOAD + ", the maximum size of a message, but was " + bytes + ".");
+            throw new IllegalArgumentException(name + " must be at least " + LARGEST_PAYLOAD
+                    + ", the maximum size of a message, but was " + bytes + ".");
         }
     }
 }

@@ -19,7 +19,8 @@ record Payloads(PayloadCodec codec, Refusals refusals) {
             throw refusals.of(topic, Reason.INVALID, "It cannot be serialized: " + failure.getMessage(), failure);
         }
         if (bytes.length > maxBytes) {
-            String detail = "It has " + bytes.length + " bytes, but the maximum is " + maxBytes + ". Publish a reference to the data instead of the data itself.";
+            String detail = "It has " + bytes.length + " bytes, but the maximum is " + maxBytes
+                    + ". Publish a reference to the data instead of the data itself.";
             throw refusals.of(topic, Reason.TOO_LARGE, detail, null);
         }
         return Body.of(bytes);

@@ -109,9 +109,12 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
         return switch (reason) {
             case CLOSED -> "This instance is shutting down.";
             case NOT_JOINED ->
-                "This instance has not joined yet, or is catching up with the other instances; waited " + options.waitAtMost() + ". Publish again later.";
+                "This instance has not joined yet, or is catching up with the other instances; waited "
+                        + options.waitAtMost() + ". Publish again later.";
             default ->
-                "Other instances have not handled this instance's earlier messages; waited " + options.waitAtMost() + ". See /actuator/coordination for the instances that are behind, and" + " coordination.messages.window.";
+                "Other instances have not handled this instance's earlier messages; waited " + options.waitAtMost()
+                        + ". See /actuator/coordination for the instances that are behind, and"
+                        + " coordination.messages.window.";
         };
     }
 
@@ -121,7 +124,9 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
     public Subscription subscribe(Subscriber<?> subscriber) {
         SubscriberQueue queue = stepper.take(now -> {
             if (isStarted && subscriber.transfer() != null) {
-                throw new IllegalArgumentException("The subscriber \"" + subscriber.name() + "\" takes over the state of other instances, so it must subscribe before the" + " synchronizer starts.");
+                throw new IllegalArgumentException("The subscriber \"" + subscriber.name()
+                        + "\" takes over the state of other instances, so it must subscribe before the"
+                        + " synchronizer starts.");
             }
             return queues.add(subscriber);
         });
@@ -176,7 +181,9 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
             return publications.lastDelivered();
         });
         boolean isAwaited = stepper.take(now -> publications.awaitsDelivery());
-        Duration timeout = isAwaited || shutdownTimeout.compareTo(SHORT_SHUTDOWN_TIMEOUT) < 0 ? shutdownTimeout : SHORT_SHUTDOWN_TIMEOUT;
+        Duration timeout = isAwaited || shutdownTimeout.compareTo(SHORT_SHUTDOWN_TIMEOUT) < 0
+                ? shutdownTimeout
+                : SHORT_SHUTDOWN_TIMEOUT;
         if (delivered != null && !await(delivered, timeout) && isAwaited) {
             observers.tell(MessageObserver::leftEarly);
         }
@@ -190,15 +197,17 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
             broadcast.leave();
             isStarted = false;
             queues.interruptAll();
-            publications.expired(Alarm.NEVER).forEach(each -> fail(each, "will not be confirmed: this instance is shutting down."));
+            publications
+                    .expired(Alarm.NEVER)
+                    .forEach(each -> fail(each, "will not be confirmed: this instance is shutting down."));
         });
         stepper.close();
     }
 
     private void failDeferred(Publication deferred) {
         String detail = "This instance is shutting down, and has not joined since it started.";
-        effects.runOnWorkerAfterStep(
-                () -> deferred.confirmed.completeExceptionally(refusals.of(deferred.topic, Reason.CLOSED, detail, null)));
+        effects.runOnWorkerAfterStep(() ->
+                deferred.confirmed.completeExceptionally(refusals.of(deferred.topic, Reason.CLOSED, detail, null)));
     }
 
     private static boolean await(CompletableFuture<?> future, Duration timeout) {
@@ -259,7 +268,10 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
             stepper.afterwards(() -> published(deferred));
         }
         for (Publication expired : publications.expired(now)) {
-            String problem = "was published, but not confirmed in time by " + broadcast.processes.behind(expired.id().number()) + ". It will still be sent to them. If this happens often, their handlers are slow or the" + " confirmation timeout is too short.";
+            String problem = "was published, but not confirmed in time by "
+                    + broadcast.processes.behind(expired.id().number())
+                    + ". It will still be sent to them. If this happens often, their handlers are slow or the"
+                    + " confirmation timeout is too short.";
             fail(expired, problem);
         }
         queues.tick(now);

@@ -40,6 +40,7 @@ record PendingMessage(
         MessageId id = row == null ? null : row.id();
         return id == null
                 ? failure
-                : new NotConfirmedException(id, "is in the outbox. Another instance will send it, or this one after a restart.");
+                : new NotConfirmedException(
+                        id, "is in the outbox. Another instance will send it, or this one after a restart.");
     }
 }

@@ -177,7 +177,8 @@ final class Publications {
     /** Refuses all waiting and future messages. Returns the deferred messages. */
     List<Publication> close() {
         isClosed = true;
-        List<Publication> deferred = waiting.stream().filter(each -> each.isDeferred).toList();
+        List<Publication> deferred =
+                waiting.stream().filter(each -> each.isDeferred).toList();
         waiting.forEach(each -> each.refuse(Reason.CLOSED));
         waiting.clear();
         return deferred;

@@ -34,7 +34,9 @@ record StateTransfers(ProcessId self, Payloads payloads) {
             return SyncWriter.write(self, cut);
         } catch (IllegalArgumentException tooLarge) {
             log.error(
-                    "The state of the subscribers {} has more than {} bytes." + " Starting instances will not receive it. Transfer less data, such as a reference" + " to where the state can be read.",
+                    "The state of the subscribers {} has more than {} bytes."
+                            + " Starting instances will not receive it. Transfer less data, such as a reference"
+                            + " to where the state can be read.",
                     cut.snapshots().keySet(),
                     SyncMessage.MAX_CUT_BYTES);
             return SyncWriter.write(self, cut.with(Map.of()));
@@ -49,7 +51,8 @@ record StateTransfers(ProcessId self, Payloads payloads) {
             }
         } catch (Throwable failure) {
             log.error(
-                    "The subscriber {} failed to take a snapshot." + " The starting instance will not receive its state.",
+                    "The subscriber {} failed to take a snapshot."
+                            + " The starting instance will not receive its state.",
                     subscriber.name(),
                     failure);
         }

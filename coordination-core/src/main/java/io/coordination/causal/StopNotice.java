@@ -25,7 +25,8 @@ sealed interface StopNotice {
         WireReader reader = new WireReader(body) {};
         StopNotice notice = switch (reader.octet()) {
             case STOPPED -> new Stopped();
-            case HANDLED_BY_RUNNING -> new HandledByRunning(reader.number(Long.MAX_VALUE), reader.number(Long.MAX_VALUE));
+            case HANDLED_BY_RUNNING ->
+                new HandledByRunning(reader.number(Long.MAX_VALUE), reader.number(Long.MAX_VALUE));
             default -> throw reader.malformed("its kind is unknown");
         };
         reader.end();

@@ -265,7 +265,11 @@ final class SubscriberQueue {
             attempt = Math.max(attempt, delivery.failures);
         }
         return new SubscriberProgress(
-                subscriber.name(), subscriber.topic(), waiting.size() + waitingInBatches, running.size() + failed.size(), attempt);
+                subscriber.name(),
+                subscriber.topic(),
+                waiting.size() + waitingInBatches,
+                running.size() + failed.size(),
+                attempt);
     }
 
     sealed interface QueueEntry {}

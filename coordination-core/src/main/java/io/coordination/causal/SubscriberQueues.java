@@ -66,7 +66,8 @@ final class SubscriberQueues {
         List<SubscriberQueue> queues = byTopic.getOrDefault(topic, List.of());
         List<Type> types =
                 queues.stream().map(queue -> queue.subscriber.type()).distinct().toList();
-        queues.forEach(queue -> queue.isForOtherSubscribers = call.payloads().codec().otherKinds(queue.subscriber.type(), types));
+        queues.forEach(queue ->
+                queue.isForOtherSubscribers = call.payloads().codec().otherKinds(queue.subscriber.type(), types));
     }
 
     /** Removes a subscriber. Its pending messages count as handled. */

@@ -64,7 +64,8 @@ sealed interface SyncMessage {
 
         public Progress {
             if (handled > delivered || minDelivered > delivered || minHandled > handled) {
-                throw new IllegalArgumentException("The number of handled messages must not exceed the number of delivered messages.");
+                throw new IllegalArgumentException(
+                        "The number of handled messages must not exceed the number of delivered messages.");
             }
         }
 

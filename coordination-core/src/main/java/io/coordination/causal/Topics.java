@@ -17,7 +17,9 @@ final class Topics {
     static String require(String name, String description) {
         Objects.requireNonNull(name, description);
         if (name.isBlank() || name.length() > MAX_LENGTH || !hasValidCharacters(name)) {
-            throw new IllegalArgumentException(description + " must have 1 to " + MAX_LENGTH + " characters, must not be blank, and must not contain control characters or surrogates," + " but was \"" + LogText.of(name) + "\".");
+            throw new IllegalArgumentException(description + " must have 1 to " + MAX_LENGTH
+                    + " characters, must not be blank, and must not contain control characters or surrogates,"
+                    + " but was \"" + LogText.of(name) + "\".");
         }
         return name;
     }

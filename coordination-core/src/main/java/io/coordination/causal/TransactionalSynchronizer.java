@@ -41,8 +41,8 @@ final class TransactionalSynchronizer implements CrossInstanceSynchronizer {
         long bytes = builder.settings.unhandledBytes();
         committed = new CommittedMessages(target, refusals, bytes);
         if (topics.containsValue(Publishing.DURABLE)) {
-            Outbox outbox =
-                    Objects.requireNonNull(builder.outbox, "Durable messages require an outbox: call SynchronizerBuilder.outbox");
+            Outbox outbox = Objects.requireNonNull(
+                    builder.outbox, "Durable messages require an outbox: call SynchronizerBuilder.outbox");
             Scheduler scheduler = builder.scheduler != null ? builder.scheduler : new SystemScheduler(builder.time);
             durable = new DurableMessages(
                     target, target::isHandledByRunning, refusals, bytes, builder.self, outbox, builder.time, scheduler);

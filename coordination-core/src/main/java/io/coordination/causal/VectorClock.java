@@ -285,15 +285,16 @@ public final class VectorClock {
     private static String requireName(String name) {
         Objects.requireNonNull(name, "name");
         if (name.isEmpty() || name.length() > LONGEST_NAME) {
-            throw new IllegalArgumentException(
-                    "The name of a member must have 1 to " + LONGEST_NAME + " characters, but had " + name.length() + ".");
+            throw new IllegalArgumentException("The name of a member must have 1 to " + LONGEST_NAME
+                    + " characters, but had " + name.length() + ".");
         }
         int character;
         for (int i = 0; i < name.length(); i += Character.charCount(character)) {
             character = name.codePointAt(i);
             if (Character.isISOControl(character) || Character.getType(character) == Character.SURROGATE) {
                 throw new IllegalArgumentException(
-                        "The name of a member must not contain control characters or unpaired" + " surrogates, but had one at index " + i + ".");
+                        "The name of a member must not contain control characters or unpaired"
+                                + " surrogates, but had one at index " + i + ".");
             }
         }
         return name;

@@ -19,7 +19,8 @@ public final class Body {
         this.offset = Objects.checkFromIndexSize(offset, length, array.length);
         this.length = length;
         if (length > LONGEST) {
-            throw new IllegalArgumentException("A message must have at most " + LONGEST + " bytes, but had " + length + ".");
+            throw new IllegalArgumentException(
+                    "A message must have at most " + LONGEST + " bytes, but had " + length + ".");
         }
     }
 

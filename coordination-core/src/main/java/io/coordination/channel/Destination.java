@@ -13,7 +13,8 @@ public record Destination(String name) {
 
     public Destination {
         if (!NAME_PATTERN.matcher(name).matches()) {
-            throw new IllegalArgumentException("A destination must consist of 1 to 32 lowercase letters, digits and hyphens.");
+            throw new IllegalArgumentException(
+                    "A destination must consist of 1 to 32 lowercase letters, digits and hyphens.");
         }
     }
 

@@ -51,7 +51,9 @@ final class Handshake {
         if (secret == null && local.contacts() == null && !certified) {
             throw new LinkRefusedException(
                     Cause.SECRET,
-                    "it presented no certificate, and no secret is configured." + " Set coordination.peers.secret, or set coordination.peers.ssl.bundle and use wss" + " addresses.");
+                    "it presented no certificate, and no secret is configured."
+                            + " Set coordination.peers.secret, or set coordination.peers.ssl.bundle and use wss"
+                            + " addresses.");
         }
     }
 
@@ -74,7 +76,8 @@ final class Handshake {
         if (!process().nodeId().equals(expected)) {
             throw new LinkRefusedException(
                     Cause.IDENTITY,
-                    "it is " + process().nodeId() + " and not " + expected + ". Give each instance its own address in coordination.peers.members.");
+                    "it is " + process().nodeId() + " and not " + expected
+                            + ". Give each instance its own address in coordination.peers.members.");
         }
         requireContact(acceptor);
         requireClock(acceptor, helloSentAt, now);
@@ -104,7 +107,8 @@ final class Handshake {
                     ? LinkRefusedException.temporary(reason)
                     : new LinkRefusedException(
                             Cause.IDENTITY,
-                            reason + " If this persists, give each instance its own" + " coordination.peers.advertise.");
+                            reason + " If this persists, give each instance its own"
+                                    + " coordination.peers.advertise.");
         }
         rank = hello.required(Greeting.RANK, Integer::valueOf);
         resolveContact(process());
@@ -122,7 +126,9 @@ final class Handshake {
                 && !isCertified) {
             throw new LinkRefusedException(
                     Cause.SECRET,
-                    "version 0.2 presents its certificate only on direct links with" + " coordination.peers.ssl.bundle. Set coordination.peers.ssl.legacy-cipher=true" + " during the update.");
+                    "version 0.2 presents its certificate only on direct links with"
+                            + " coordination.peers.ssl.bundle. Set coordination.peers.ssl.legacy-cipher=true"
+                            + " during the update.");
         }
         contact = found;
         secret = found.secret();
@@ -136,7 +142,8 @@ final class Handshake {
         } else if (isLegacy() && remoteGreeting.fields().containsKey(Greeting.TLS)) {
             throw new LinkRefusedException(
                     Cause.SECRET,
-                    "it supports TLS, but its registration has no TLS key." + " Find out who changed the registration in the store.");
+                    "it supports TLS, but its registration has no TLS key."
+                            + " Find out who changed the registration in the store.");
         }
     }
 
@@ -172,7 +179,8 @@ final class Handshake {
     }
 
     boolean isSameGroup() {
-        return local.group().equals(Objects.requireNonNull(remoteGreeting).fields().get(Greeting.GROUP));
+        return local.group()
+                .equals(Objects.requireNonNull(remoteGreeting).fields().get(Greeting.GROUP));
     }
 
     /** Returns the names of the destinations for which the remote end has a receiver. */
@@ -190,7 +198,8 @@ final class Handshake {
         fields.put(Greeting.INCARNATION, Long.toString(local.self().incarnation()));
         fields.put(Greeting.GROUP, local.group());
         fields.put(
-                Greeting.VERSIONS, local.versions().stream().map(String::valueOf).collect(Collectors.joining(",")));
+                Greeting.VERSIONS,
+                local.versions().stream().map(String::valueOf).collect(Collectors.joining(",")));
         fields.put(Greeting.CLOCK, Long.toString(now.micros()));
         fields.put(Greeting.NONCE, local.nonces().get());
         if (!local.receivers().isEmpty()) {
@@ -221,7 +230,12 @@ final class Handshake {
         if (!cluster.equals(local.cluster())) {
             throw new LinkRefusedException(
                     Cause.CLUSTER,
-                    "it belongs to cluster \"" + cluster + "\", but " + node + " belongs to \"" + local.cluster() + (local.contacts() != null ? "\". The address now belongs to another application." + " If this persists, check coordination.peers.advertise." : "\". Give all instances the same coordination.peers.cluster, or change the members" + " of this instance."));
+                    "it belongs to cluster \"" + cluster + "\", but " + node + " belongs to \"" + local.cluster()
+                            + (local.contacts() != null
+                                    ? "\". The address now belongs to another application."
+                                            + " If this persists, check coordination.peers.advertise."
+                                    : "\". Give all instances the same coordination.peers.cluster, or change the members"
+                                            + " of this instance."));
         }
         remoteProcess = remoteGreeting.process();
         remoteGreeting.required(Greeting.NONCE);
@@ -229,7 +243,8 @@ final class Handshake {
         if (process().nodeId().equals(node)) {
             throw new LinkRefusedException(
                     Cause.IDENTITY,
-                    "both ends are " + node + ", as " + process() + " and " + local.self() + ". Give each instance its own coordination.node-id and its own address.");
+                    "both ends are " + node + ", as " + process() + " and " + local.self()
+                            + ". Give each instance its own coordination.node-id and its own address.");
         }
     }
 
@@ -243,7 +258,8 @@ final class Handshake {
         if (highest.isEmpty()) {
             throw new LinkRefusedException(
                     Cause.VERSION,
-                    "it supports protocol versions " + remoteGreeting.required(Greeting.VERSIONS) + ", but " + node + " supports " + local.versions() + ". Update one release at a time.");
+                    "it supports protocol versions " + remoteGreeting.required(Greeting.VERSIONS) + ", but " + node
+                            + " supports " + local.versions() + ". Update one release at a time.");
         }
         return highest.getAsInt();
     }
@@ -252,7 +268,8 @@ final class Handshake {
      * @param requestedAt the time at which the remote clock was requested, or null if it was not, in which case only a
      *     clock that is ahead can be detected
      */
-    private void requireClock(Greeting remoteGreeting, @Nullable Moment requestedAt, Moment now) throws LinkRefusedException {
+    private void requireClock(Greeting remoteGreeting, @Nullable Moment requestedAt, Moment now)
+            throws LinkRefusedException {
         long clock = remoteGreeting.required(Greeting.CLOCK, Long::valueOf);
         long ahead = clock - now.micros();
         long behind = requestedAt == null ? 0 : requestedAt.micros() - clock;
@@ -260,7 +277,10 @@ final class Handshake {
         if (Math.max(ahead, behind) > maxDifference) {
             throw new LinkRefusedException(
                     Cause.CLOCK,
-                    "its clock is " + Math.max(ahead, behind) / 1_000 + (ahead > behind ? " ms ahead of" : " ms behind") + " that of " + node + ", but only " + maxDifference / 1_000 + " ms are allowed. Synchronize the clocks of the machines (NTP), or raise" + " coordination.peers.max-clock-difference on all instances.");
+                    "its clock is " + Math.max(ahead, behind) / 1_000 + (ahead > behind ? " ms ahead of" : " ms behind")
+                            + " that of " + node + ", but only " + maxDifference / 1_000
+                            + " ms are allowed. Synchronize the clocks of the machines (NTP), or raise"
+                            + " coordination.peers.max-clock-difference on all instances.");
         }
     }
 

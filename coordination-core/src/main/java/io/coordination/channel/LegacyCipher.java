@@ -60,7 +60,10 @@ final class LegacyCipher implements LinkCipher {
             try {
                 cipher = Cipher.getInstance("AES/GCM/NoPadding");
             } catch (GeneralSecurityException e) {
-                throw new LinkException("This Java runtime does not provide AES-GCM, which links require." + " Use a different runtime.", e);
+                throw new LinkException(
+                        "This Java runtime does not provide AES-GCM, which links require."
+                                + " Use a different runtime.",
+                        e);
             }
         }
 

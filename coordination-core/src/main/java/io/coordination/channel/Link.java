@@ -160,7 +160,8 @@ final class Link {
         if (state == LinkState.OPENING && !dialed.isEmpty()) {
             end(
                     null,
-                    "its address did not respond" + within + ": check that the instance is running and that no firewall blocks it.",
+                    "its address did not respond" + within
+                            + ": check that the instance is running and that no firewall blocks it.",
                     false);
         } else if (state == LinkState.GREETED && handshake.usesDiscovery()) {
             end(null, "it did not respond" + within + ".", false);
@@ -272,7 +273,9 @@ final class Link {
         if (clockViolations >= MAX_CLOCK_VIOLATIONS) {
             throw new LinkRefusedException(
                     Cause.CLOCK,
-                    "its clock has drifted to " + ahead / 1_000_000 + " ms ahead, but only " + maxClockDifference.toMillis() + " ms are allowed in either direction. Synchronize the clocks of the machines (NTP).");
+                    "its clock has drifted to " + ahead / 1_000_000 + " ms ahead, but only "
+                            + maxClockDifference.toMillis()
+                            + " ms are allowed in either direction. Synchronize the clocks of the machines (NTP).");
         }
     }
 

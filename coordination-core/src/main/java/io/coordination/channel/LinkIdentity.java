@@ -38,6 +38,15 @@ record LinkIdentity(
 
     LinkIdentity forDiscovered(Function<ProcessId, @Nullable Contact> contactLookup, @Nullable Route dialedRoute) {
         return new LinkIdentity(
-                self, cluster, group, null, versions, maxClockDifference, nonces, contactLookup, dialedRoute, receivers);
+                self,
+                cluster,
+                group,
+                null,
+                versions,
+                maxClockDifference,
+                nonces,
+                contactLookup,
+                dialedRoute,
+                receivers);
     }
 }

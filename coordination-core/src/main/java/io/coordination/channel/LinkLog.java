@@ -25,7 +25,8 @@ final class LinkLog {
         if (last == null || now.nanos() - last >= WARN_INTERVAL_NANOS) {
             lastWarned.put(cause, now.nanos());
             log.warn(
-                    "Refused {}: {} (Further refusals with cause {} are counted, and logged at DEBUG" + " for {} minutes.)",
+                    "Refused {}: {} (Further refusals with cause {} are counted, and logged at DEBUG"
+                            + " for {} minutes.)",
                     remote,
                     reason,
                     cause,
@@ -42,7 +43,11 @@ final class LinkLog {
         } else if (now.state() == MemberState.UP) {
             log.info("{} is linked", now.process());
         } else if (change.before().state() == MemberState.UP || now.state() == MemberState.GONE) {
-            log.info("{} is {}: {}", now.node(), now.state(), now.problem() == null ? "it is not responding." : now.problem());
+            log.info(
+                    "{} is {}: {}",
+                    now.node(),
+                    now.state(),
+                    now.problem() == null ? "it is not responding." : now.problem());
         }
     }
 

@@ -32,7 +32,8 @@ final class LinkRefusedException extends Exception {
     static LinkRefusedException tamperedInTransit() {
         return new LinkRefusedException(
                 Cause.SECRET,
-                "a frame was changed or added in transit. Check the network between the instances, and" + " who has access to the store.");
+                "a frame was changed or added in transit. Check the network between the instances, and"
+                        + " who has access to the store.");
     }
 
     /** Sanitizes a reason that anyone could have sent, so that it cannot be mistaken for the shutdown of a process. */

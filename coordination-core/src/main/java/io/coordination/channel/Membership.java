@@ -91,7 +91,8 @@ final class Membership {
         if (peer == null) {
             if (peers.size() - listedCount >= MAX_UNLISTED) {
                 throw new LinkRefusedException(
-                        Cause.TOO_MANY, self + " is linked with " + MAX_UNLISTED + " workers and cannot accept any more.");
+                        Cause.TOO_MANY,
+                        self + " is linked with " + MAX_UNLISTED + " workers and cannot accept any more.");
             }
             peer = new Peer(self, process.nodeId());
             peers.put(process.nodeId(), peer);
@@ -118,7 +119,9 @@ final class Membership {
         if (isResponsive && !process.equals(previous.process)) {
             throw new LinkRefusedException(
                     Cause.IDENTITY,
-                    "another process of node " + process.nodeId() + ", " + previous.process + ", is linked and responding. Stop one of the two, or give each a different" + " coordination.node-id.");
+                    "another process of node " + process.nodeId() + ", " + previous.process
+                            + ", is linked and responding. Stop one of the two, or give each a different"
+                            + " coordination.node-id.");
         } else if (isResponsive && previous.rank < link.rank) {
             throw LinkRefusedException.temporary("a better link already exists.");
         }

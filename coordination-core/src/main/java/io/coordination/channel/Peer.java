@@ -155,7 +155,8 @@ final class Peer {
         boolean isReached = LinkRefusedException.isTemporary(reason);
         route.problem = isReached ? null : reason;
         problem = reason;
-        boolean haveAllFailed = routes.stream().allMatch(candidate -> candidate.isThroughStore() || candidate.problem != null);
+        boolean haveAllFailed =
+                routes.stream().allMatch(candidate -> candidate.isThroughStore() || candidate.problem != null);
         for (Route store : routes) {
             if (store.isThroughStore() && store != route && !store.isDialing) {
                 if (isReached) {

@@ -61,7 +61,8 @@ public final class PeerChannel implements Channel, AutoCloseable {
         String self = identity.self().nodeId();
         this.onUnknown = from.onUnknown;
         this.listens = onUnknown != null || from.members.containsKey(self);
-        this.membership = new Membership(self, from.members, !listens, change -> effects.add(() -> notifyWatchers(change)));
+        this.membership =
+                new Membership(self, from.members, !listens, change -> effects.add(() -> notifyWatchers(change)));
     }
 
     /**
@@ -327,7 +328,9 @@ public final class PeerChannel implements Channel, AutoCloseable {
                     // support.
                     refused(
                             Cause.DESTINATION,
-                            "this instance has no receiver for \"" + destination + "\", so its messages are dropped. Enable the same features on all" + " instances.",
+                            "this instance has no receiver for \"" + destination
+                                    + "\", so its messages are dropped. Enable the same features on all"
+                                    + " instances.",
                             from.toString());
                 } else {
                     runGuarded(destination, () -> {

@@ -63,8 +63,8 @@ final class Route {
 
     /** @param seed varies the delay between instances, so that they do not all dial at the same time */
     void dialLater(String seed, Duration maxDelay, Moment now) {
-        long pause =
-                Math.min(maxDelay.toNanos(), LinkLimits.INITIAL_RETRY_DELAY.toNanos() << Math.min(failures, MAX_DOUBLINGS));
+        long pause = Math.min(
+                maxDelay.toNanos(), LinkLimits.INITIAL_RETRY_DELAY.toNanos() << Math.min(failures, MAX_DOUBLINGS));
         failures++;
         dialAt = now.nanos()
                 + pause / 2

@@ -31,7 +31,8 @@ public final class Secret {
     /** {@return a secret for the given text, which must have at least {@link #SHORTEST} characters} */
     public static Secret of(String text) {
         if (Objects.requireNonNull(text, "text").length() < SHORTEST) {
-            throw new IllegalArgumentException("A secret must have at least " + SHORTEST + " characters, but had " + text.length() + ". Generate one with: openssl rand -base64 32");
+            throw new IllegalArgumentException("A secret must have at least " + SHORTEST + " characters, but had "
+                    + text.length() + ". Generate one with: openssl rand -base64 32");
         }
         return new Secret(text);
     }
@@ -52,7 +53,10 @@ public final class Secret {
             add(mac, acceptor);
             return mac.doFinal();
         } catch (GeneralSecurityException e) {
-            throw new LinkException("This Java runtime does not support " + ALGORITHM + ", which links require. Use a different runtime.", e);
+            throw new LinkException(
+                    "This Java runtime does not support " + ALGORITHM
+                            + ", which links require. Use a different runtime.",
+                    e);
         }
     }
 

@@ -153,8 +153,9 @@ public class WireReader {
 
     /** {@return an exception that reports malformed input} */
     public final MalformedMessageException malformed(String problem) {
-        return new MalformedMessageException(
-                source() + " is malformed at byte " + (next - begin) + ": " + LogText.of(problem) + ". It is dropped. If this happens again, check that both instances run compatible" + " versions.");
+        return new MalformedMessageException(source() + " is malformed at byte " + (next - begin) + ": "
+                + LogText.of(problem)
+                + ". It is dropped. If this happens again, check that both instances run compatible" + " versions.");
     }
 
     /** {@return whether unread bytes remain} */

@@ -73,7 +73,8 @@ public class WireWriter {
     /** Writes a length-prefixed UTF-8 string. */
     public final void text(String text, int maxCharacters) {
         if (text.length() > maxCharacters) {
-            throw new IllegalArgumentException("The text to send must have at most " + maxCharacters + " characters, but has " + text.length() + ".");
+            throw new IllegalArgumentException("The text to send must have at most " + maxCharacters
+                    + " characters, but has " + text.length() + ".");
         }
         if (isAscii(text)) {
             bytes(text.getBytes(StandardCharsets.US_ASCII));
@@ -83,7 +84,8 @@ public class WireWriter {
         try {
             encoded = StandardCharsets.UTF_8.newEncoder().encode(CharBuffer.wrap(text));
         } catch (CharacterCodingException e) {
-            throw new IllegalArgumentException("The text contains an unpaired surrogate and cannot be sent: " + text, e);
+            throw new IllegalArgumentException(
+                    "The text contains an unpaired surrogate and cannot be sent: " + text, e);
         }
         append(encoded.array(), encoded.arrayOffset(), encoded.remaining());
     }

@@ -79,8 +79,8 @@ final class PublishedConnections implements ConnectionStateSynchronizer {
                         "A connection named \"" + name + "\" already exists. Use a different name.");
             }
             if (localConnections.size() >= KnownConnections.MAX_CONNECTIONS) {
-                throw new IllegalArgumentException(
-                        "There are already " + KnownConnections.MAX_CONNECTIONS + " connections, which is the maximum.");
+                throw new IllegalArgumentException("There are already " + KnownConnections.MAX_CONNECTIONS
+                        + " connections, which is the maximum.");
             }
             localConnections.put(name, machine);
         });
@@ -134,8 +134,8 @@ final class PublishedConnections implements ConnectionStateSynchronizer {
 
         @Override
         public Body snapshot() {
-            return stepper.take(now ->
-                    body(Report.toText(known.all().stream().map(ReceivedReport::report).toList())));
+            return stepper.take(now -> body(Report.toText(
+                    known.all().stream().map(ReceivedReport::report).toList())));
         }
 
         @Override

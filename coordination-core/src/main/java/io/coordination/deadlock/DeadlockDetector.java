@@ -7,8 +7,8 @@ import io.coordination.channel.Destination;
 import io.coordination.channel.Lane;
 import io.coordination.channel.MalformedMessageException;
 import io.coordination.channel.Member;
-import io.coordination.deadlock.DeadlockMessage.HoldsResponse;
 import io.coordination.deadlock.DeadlockMessage.HoldsRequest;
+import io.coordination.deadlock.DeadlockMessage.HoldsResponse;
 import io.coordination.lock.Deadlock;
 import io.coordination.lock.Deadlock.Hold;
 import io.coordination.lock.Deadlock.Wait;
@@ -90,7 +90,8 @@ public final class DeadlockDetector implements AutoCloseable {
     private void received(ProcessId from, Body body) throws MalformedMessageException {
         DeadlockMessage message = DeadlockWire.read(from, body);
         if (message instanceof HoldsRequest request) {
-            HoldsResponse response = new HoldsResponse(from.incarnation(), request.round(), ownHolds(request.resources()));
+            HoldsResponse response =
+                    new HoldsResponse(from.incarnation(), request.round(), ownHolds(request.resources()));
             send(from.nodeId(), DeadlockWire.write(response));
         } else if (message instanceof HoldsResponse response && response.incarnation() == self.incarnation()) {
             stepper.act(now -> query(knownHolds.onResponse(response.round(), response.holds())));
@@ -100,7 +101,9 @@ public final class DeadlockDetector implements AutoCloseable {
     /** Queries this instance and the others, and aborts the waits of victims in this instance. */
     private void query(List<Resource> initial) {
         List<Resource> queried = new ArrayList<>();
-        for (List<Resource> next = initial; !next.isEmpty(); next = knownHolds.onResponse(knownHolds.round(), ownHolds(next))) {
+        for (List<Resource> next = initial;
+                !next.isEmpty();
+                next = knownHolds.onResponse(knownHolds.round(), ownHolds(next))) {
             queried.addAll(next);
         }
         if (!queried.isEmpty()) {

@@ -7,8 +7,8 @@ import io.coordination.channel.Body;
 import io.coordination.channel.MalformedMessageException;
 import io.coordination.channel.WireReader;
 import io.coordination.channel.WireWriter;
-import io.coordination.deadlock.DeadlockMessage.HoldsResponse;
 import io.coordination.deadlock.DeadlockMessage.HoldsRequest;
+import io.coordination.deadlock.DeadlockMessage.HoldsResponse;
 import io.coordination.lock.Deadlock.Hold;
 import io.coordination.lock.Deadlock.Wait;
 import io.coordination.lock.Holder;
@@ -91,7 +91,9 @@ final class DeadlockWire {
     /** Truncates the thread name, and replaces unpaired surrogates. */
     private static String sanitize(String thread) {
         return new String(
-                thread.substring(0, Math.min(thread.length(), MAX_THREAD_NAME_LENGTH)).getBytes(UTF_8), UTF_8);
+                thread.substring(0, Math.min(thread.length(), MAX_THREAD_NAME_LENGTH))
+                        .getBytes(UTF_8),
+                UTF_8);
     }
 
     private static void writeResource(WireWriter out, Resource resource) {

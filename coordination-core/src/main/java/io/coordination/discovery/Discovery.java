@@ -126,7 +126,9 @@ public final class Discovery {
             return new ProcessKey();
         } catch (GeneralSecurityException | ProviderException e) {
             throw new LinkException(
-                    "This Java runtime cannot generate a key on the curve P-256, so this instance" + " cannot link with any other. Add the module jdk.crypto.ec, or check the security" + " providers.",
+                    "This Java runtime cannot generate a key on the curve P-256, so this instance"
+                            + " cannot link with any other. Add the module jdk.crypto.ec, or check the security"
+                            + " providers.",
                     e);
         }
     }
@@ -191,7 +193,9 @@ public final class Discovery {
     }
 
     private long settle(long now) {
-        long due = isCalling ? Alarm.NEVER : Math.min(writeAt, isRunning && isReadRequested ? earliestReadAt : Alarm.NEVER);
+        long due = isCalling
+                ? Alarm.NEVER
+                : Math.min(writeAt, isRunning && isReadRequested ? earliestReadAt : Alarm.NEVER);
         if (due > now) {
             return due;
         }
@@ -245,7 +249,8 @@ public final class Discovery {
         }
         problem = obstacle == null
                 ? null
-                : "This instance shares locks, but has no links, and its messages reach no other" + " instance: " + obstacle;
+                : "This instance shares locks, but has no links, and its messages reach no other" + " instance: "
+                        + obstacle;
         if (obstacle != null && wasParticipating) {
             log.error("{}", problem);
             channel.disconnect(obstacle);
@@ -262,7 +267,8 @@ public final class Discovery {
 
     private void failed(RuntimeException failure) {
         boolean isFirst = problem == null;
-        problem = "This instance cannot discover new instances until the store is available again." + " Its direct links keep working. " + failure;
+        problem = "This instance cannot discover new instances until the store is available again."
+                + " Its direct links keep working. " + failure;
         log.atLevel(isFirst ? Level.WARN : Level.DEBUG).log("{}", problem);
     }
 }

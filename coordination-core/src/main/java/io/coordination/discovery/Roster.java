@@ -40,7 +40,9 @@ final class Roster {
     void update(List<Entry> entries, String ownDetails) {
         others.clear();
         exclusionReason = null;
-        expiryOfSameNodeId.keySet().retainAll(entries.stream().map(Entry::details).toList());
+        expiryOfSameNodeId
+                .keySet()
+                .retainAll(entries.stream().map(Entry::details).toList());
         boolean isEarlier = true;
         for (Entry entry : entries.stream()
                 .sorted(Comparator.comparingLong(Entry::since).thenComparing(Entry::details))
@@ -51,10 +53,13 @@ final class Roster {
                 // The latest process with a node id wins, because an earlier one was probably killed
                 others.put(entry.process().nodeId(), entry);
                 if (isEarlier && others.size() >= MAX_INSTANCES) {
-                    exclusionReason = MAX_INSTANCES + " instances are already linked, which is the limit." + " Split them into clusters with coordination.peers.cluster.";
+                    exclusionReason = MAX_INSTANCES + " instances are already linked, which is the limit."
+                            + " Split them into clusters with coordination.peers.cluster.";
                 }
             } else if (isEarlier && hasRenewed(entry)) {
-                exclusionReason = LogText.of(entry.process().toString()) + " is running with the same node id. Give each instance its own coordination.node-id," + " or remove the property and restart this instance.";
+                exclusionReason = LogText.of(entry.process().toString())
+                        + " is running with the same node id. Give each instance its own coordination.node-id,"
+                        + " or remove the property and restart this instance.";
             }
         }
     }

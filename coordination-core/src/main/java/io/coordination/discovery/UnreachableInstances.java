@@ -23,7 +23,10 @@ import org.slf4j.Logger;
  */
 final class UnreachableInstances {
 
-    static final String ADVICE = "The instances share locks, but have no link for messages. Check the logs of both." + " They must have the same coordination.peers.secret and trust each other's certificates, if" + " these are set. The network must allow one to reach the port of the other, or the store must" + " carry their messages.";
+    static final String ADVICE = "The instances share locks, but have no link for messages. Check the logs of both."
+            + " They must have the same coordination.peers.secret and trust each other's certificates, if"
+            + " these are set. The network must allow one to reach the port of the other, or the store must"
+            + " carry their messages.";
 
     private static final Logger log = SanitizingLogger.named("io.coordination.discovery");
 

@@ -94,7 +94,8 @@ final class Backlogs implements DurableListeners, KeptDeadLetters.Stored {
     @Override
     public List<StoredDeadLetter> deadLetters(@Nullable String listener, int maximum) {
         if (maximum < 1 || maximum > MAX_DEAD_LETTERS) {
-            throw new IllegalArgumentException("maximum must be between 1 and " + MAX_DEAD_LETTERS + ", but was " + maximum + ".");
+            throw new IllegalArgumentException(
+                    "maximum must be between 1 and " + MAX_DEAD_LETTERS + ", but was " + maximum + ".");
         }
         return find(new Filter(null, listener, null), maximum);
     }
@@ -114,7 +115,10 @@ final class Backlogs implements DurableListeners, KeptDeadLetters.Stored {
      */
     private @Nullable String redeliver(StoredDeadLetter letter) {
         TopicProgress progress = progressOf(letter.topic(), letter.listener())
-                .orElseThrow(() -> new IllegalStateException("The dead letter cannot be redelivered, because the topic \"" + LogText.of(letter.topic()) + "\" has no listener \"" + LogText.of(letter.listener()) + "\". Start an instance with that listener, or discard the letter."));
+                .orElseThrow(
+                        () -> new IllegalStateException("The dead letter cannot be redelivered, because the topic \""
+                                + LogText.of(letter.topic()) + "\" has no listener \"" + LogText.of(letter.listener())
+                                + "\". Start an instance with that listener, or discard the letter."));
         String key = progress.find(letter.listener(), "").orElseThrow().kind() == Kind.ONCE
                 ? store.deadLetters().moveToLog(letter)
                 : store.deadLetters().copyToLog(letter, receiverOf(letter, progress));
@@ -182,9 +186,10 @@ final class Backlogs implements DurableListeners, KeptDeadLetters.Stored {
     @Override
     public @Nullable CompletionStage<MessageId> giveAgain(DeadLetter letter) {
         // A listener that runs on each instance may have failed on several instances
-        Stream<StoredDeadLetter> stored = find(new Filter(null, letter.subscriber(), letter.id()), MAX_DEAD_LETTERS).stream()
-                .filter(each -> each.topic().equals(letter.topic()))
-                .sorted(Comparator.comparing(each -> !each.node().equals(node)));
+        Stream<StoredDeadLetter> stored =
+                find(new Filter(null, letter.subscriber(), letter.id()), MAX_DEAD_LETTERS).stream()
+                        .filter(each -> each.topic().equals(letter.topic()))
+                        .sorted(Comparator.comparing(each -> !each.node().equals(node)));
         StoredDeadLetter chosen = stored.findFirst().orElse(null);
         if (chosen == null && !topics.readsLog(letter.topic(), letter.subscriber())) {
             return null;
@@ -225,7 +230,8 @@ final class Backlogs implements DurableListeners, KeptDeadLetters.Stored {
     }
 
     private static IllegalStateException alreadyGoneError(DeadLetter letter) {
-        return new IllegalStateException("The dead letter " + letter.id() + " of \"" + LogText.of(letter.subscriber()) + "\" cannot be redelivered: it has already been redelivered or discarded.");
+        return new IllegalStateException("The dead letter " + letter.id() + " of \"" + LogText.of(letter.subscriber())
+                + "\" cannot be redelivered: it has already been redelivered or discarded.");
     }
 
     /** Represents an exception thrown in another process. */

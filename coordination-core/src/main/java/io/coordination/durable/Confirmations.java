@@ -54,8 +54,9 @@ final class Confirmations {
         Scheduled timeoutTask = context.scheduler()
                 .at(
                         context.time().nanos() + timeout.toNanos(),
-                        () -> executor.execute(
-                                () -> fail(waiter, "is stored, but was not handled in time." + " Its listeners will still receive it.")));
+                        () -> executor.execute(() -> fail(
+                                waiter,
+                                "is stored, but was not handled in time." + " Its listeners will still receive it.")));
         waiters.add(waiter);
         Object unused = waiter.stage().whenComplete((done, failure) -> {
             waiters.remove(waiter);
@@ -99,7 +100,8 @@ final class Confirmations {
 
     void close() {
         Object unused = task.stop();
-        waiters.forEach(waiter -> fail(waiter, "is stored, but this instance is shutting down. Its listeners will still receive it."));
+        waiters.forEach(waiter ->
+                fail(waiter, "is stored, but this instance is shutting down. Its listeners will still receive it."));
     }
 
     private static void fail(Waiter waiter, String problem) {

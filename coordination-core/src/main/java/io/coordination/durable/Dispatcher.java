@@ -177,7 +177,8 @@ final class Dispatcher {
                 release(Release.of(claim.key()), now);
             } else {
                 // Measure the lease from the time before its request was sent
-                waiting.add(new ClaimedKey(claim, Math.min(now + TIME_SLICE, polledAt + LEASE - MARGIN), polledAt + RENEW_AFTER));
+                waiting.add(new ClaimedKey(
+                        claim, Math.min(now + TIME_SLICE, polledAt + LEASE - MARGIN), polledAt + RENEW_AFTER));
             }
         }
         page = result.needsLargerPage() ? Math.min(MAX_PAGE_SIZE, poll.page() * 2) : MIN_PAGE_SIZE;

@@ -139,14 +139,19 @@ final class DurableTopic {
         if (Retention.cleanUp(snapshot, instanceTimeout, expired).equals(Changes.NONE)) {
             return 0;
         }
-        long start =
-                store.cursors().change(name, progress -> Retention.cleanUp(progress, instanceTimeout, expired)).put().stream()
-                        .mapToLong(Cursor::position)
-                        .max()
-                        .orElse(0);
+        long start = store
+                .cursors()
+                .change(name, progress -> Retention.cleanUp(progress, instanceTimeout, expired))
+                .put()
+                .stream()
+                .mapToLong(Cursor::position)
+                .max()
+                .orElse(0);
         if (isUnclaimed && !isOnlyBroadcast && start > 0) {
             log.warn(
-                    "Messages of the durable topic \"{}\" are deleted unhandled, because no listener" + " was registered for it within {}. Start an instance with a listener, or raise" + " coordination.messages.retention.",
+                    "Messages of the durable topic \"{}\" are deleted unhandled, because no listener"
+                            + " was registered for it within {}. Start an instance with a listener, or raise"
+                            + " coordination.messages.retention.",
                     name,
                     context.retention());
         }

@@ -83,8 +83,8 @@ final class InstanceListener<T> implements LogListener {
             position = instanceCursor.position();
             // The timestamp distinguishes this log from the logs of other applications, and from a log whose tables
             // were dropped
-            ProcessId sender =
-                    new ProcessId("topic-" + Integer.toHexString(instanceCursor.topic().hashCode()), headCursor.seenAt());
+            ProcessId sender = new ProcessId(
+                    "topic-" + Integer.toHexString(instanceCursor.topic().hashCode()), headCursor.seenAt());
             start = new Start(sender, instanceCursor.position(), listenerCursor.position());
         }
         wake();
@@ -151,7 +151,8 @@ final class InstanceListener<T> implements LogListener {
     private void skipTo(long last, Start currentStart) {
         MessagesSkipped skipped = new MessagesSkipped(currentStart.sender(), position + 1, last, true);
         log.warn(
-                "{} skips {} messages of topic {}. This instance was unresponsive for longer than" + " coordination.messages.patience, and other instances have handled them.",
+                "{} skips {} messages of topic {}. This instance was unresponsive for longer than"
+                        + " coordination.messages.patience, and other instances have handled them.",
                 calls.name.name(),
                 last - position,
                 calls.name.topic());

@@ -1,7 +1,7 @@
 package io.coordination.durable;
 
-import io.coordination.durable.KeyTransaction.Snapshot;
 import io.coordination.durable.KeyTransaction.KeyRow;
+import io.coordination.durable.KeyTransaction.Snapshot;
 import io.coordination.durable.KeyTransaction.Stored;
 import io.coordination.durable.Poll.Claim;
 import io.coordination.durable.Poll.Release;
@@ -130,7 +130,10 @@ final class KeyAssignment {
                 deleted.add(row.key());
             }
         }
-        return due.stream().filter(row -> row.first() != 0).limit(poll.maxKeys()).toList();
+        return due.stream()
+                .filter(row -> row.first() != 0)
+                .limit(poll.maxKeys())
+                .toList();
     }
 
     private void addKeys(Map<String, List<LogEntry>> byKey, List<Claim> claims) {

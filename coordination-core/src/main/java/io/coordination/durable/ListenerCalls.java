@@ -158,13 +158,12 @@ final class ListenerCalls<T> {
             return false;
         }
         log.error(
-                "{} has given up on {} of topic {}: {}. It is stored as a dead letter, and later" + " messages are still handled. Fix the cause, then redeliver or discard it.",
+                "{} has given up on {} of topic {}: {}. It is stored as a dead letter, and later"
+                        + " messages are still handled. Fix the cause, then redeliver or discard it.",
                 name.name(),
                 entry.id(),
                 name.topic(),
-                attempts == 0
-                        ? "its payload or its key cannot be read"
-                        : "its handler failed " + attempts + " times",
+                attempts == 0 ? "its payload or its key cannot be read" : "its handler failed " + attempts + " times",
                 cause);
         DeadLetter letter = new DeadLetter(name.name(), name.topic(), entry.id(), entry.payload(), attempts, cause);
         context.observers().tell(observer -> observer.deadLetter(letter));

@@ -129,7 +129,9 @@ final class LocalTopics {
                 byName.values().forEach(DurableTopic::register);
             }
         } catch (RuntimeException failure) {
-            log.warn("The listeners of durable topics will start as soon as the database is available: {}", failure.toString());
+            log.warn(
+                    "The listeners of durable topics will start as soon as the database is available: {}",
+                    failure.toString());
         }
         heartbeatTask.request();
     }
@@ -138,7 +140,8 @@ final class LocalTopics {
         if (!hasTables()) {
             all().filter(SharedListener.class::isInstance)
                     .forEach(listener -> log.error(
-                            "The listener \"{}\" receives no messages without the tables of durable" + " topics. {} Then restart this instance.",
+                            "The listener \"{}\" receives no messages without the tables of durable"
+                                    + " topics. {} Then restart this instance.",
                             listener.calls().name.name(),
                             tableProblem));
             return;
@@ -162,7 +165,9 @@ final class LocalTopics {
      */
     private long evictionTimeout() {
         long now = context.time().nanos();
-        healthySince = TimeUnit.NANOSECONDS.toMicros(now - lastHeartbeatAt) > TopicProgress.HEARTBEAT_TIMEOUT ? now : healthySince;
+        healthySince = TimeUnit.NANOSECONDS.toMicros(now - lastHeartbeatAt) > TopicProgress.HEARTBEAT_TIMEOUT
+                ? now
+                : healthySince;
         lastHeartbeatAt = now;
         return now - healthySince < context.patience().toNanos()
                 ? Long.MAX_VALUE
@@ -203,7 +208,10 @@ final class LocalTopics {
         try {
             topic.leave();
         } catch (RuntimeException failure) {
-            log.debug("Failed to record the departure of this instance; other instances will evict it after a" + " timeout", failure);
+            log.debug(
+                    "Failed to record the departure of this instance; other instances will evict it after a"
+                            + " timeout",
+                    failure);
         }
     }
 }

@@ -80,8 +80,9 @@ final class LogSynchronizer implements CrossInstanceSynchronizer {
         boolean readsLog =
                 !isStarted.get() && topics.byName.containsKey(subscriber.topic()) && subscriber.transfer() == null;
         if (!readsLog && subscriber.handler() instanceof OncePerApplication) {
-            throw new IllegalArgumentException(
-                    "The subscriber \"" + name + "\" runs once for the application. It must subscribe to a durable topic, before" + " startup, and without a state transfer.");
+            throw new IllegalArgumentException("The subscriber \"" + name
+                    + "\" runs once for the application. It must subscribe to a durable topic, before"
+                    + " startup, and without a state transfer.");
         }
         if (subscribers.containsKey(name)
                 || (readsLog
@@ -119,7 +120,8 @@ final class LogSynchronizer implements CrossInstanceSynchronizer {
             List<Subscriber<?>> topicSubscribers = subscribers.values().stream()
                     .filter(each -> each.topic().equals(topic.name))
                     .toList();
-            List<Type> types = topicSubscribers.stream().map(Subscriber::type).distinct().toList();
+            List<Type> types =
+                    topicSubscribers.stream().map(Subscriber::type).distinct().toList();
             topicSubscribers.forEach(subscriber -> topic.listeners.add(listener(subscriber, types)));
             Subscription unused = broadcast.subscribe(Intake.of(topic.name, topics));
         }
@@ -134,7 +136,8 @@ final class LogSynchronizer implements CrossInstanceSynchronizer {
         }
         if (subscriber.options().concurrency() > 1) {
             log.info(
-                    "The listener \"{}\" handles one message at a time because its topic is durable." + " Use oncePerApplication and a key to handle messages concurrently.",
+                    "The listener \"{}\" handles one message at a time because its topic is durable."
+                            + " Use oncePerApplication and a key to handle messages concurrently.",
                     subscriber.name());
         }
         if (!topics.isKnownToHaveTables()) {
@@ -147,7 +150,9 @@ final class LogSynchronizer implements CrossInstanceSynchronizer {
     public MessagesStatus status() {
         MessagesStatus status = broadcast.status();
         Map<String, SubscriberProgress> all = new TreeMap<>();
-        status.subscribers().stream().filter(each -> !Intake.isIntake(each)).forEach(each -> all.put(each.name(), each));
+        status.subscribers().stream()
+                .filter(each -> !Intake.isIntake(each))
+                .forEach(each -> all.put(each.name(), each));
         if (!topics.lacksTables()) {
             topics.all().map(LogListener::progress).forEach(each -> all.put(each.name(), each));
         }

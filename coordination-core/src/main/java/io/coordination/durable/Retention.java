@@ -82,7 +82,8 @@ final class Retention {
         for (Cursor cursor : progress.cursors()) {
             if (cursor.isListener()) {
                 handled = Math.min(handled, progress.handledBy(cursor));
-            } else if (cursor.isInstance() && progress.now() - cursor.seenAt() - TopicProgress.HEARTBEAT_TIMEOUT > evictionTimeout) {
+            } else if (cursor.isInstance()
+                    && progress.now() - cursor.seenAt() - TopicProgress.HEARTBEAT_TIMEOUT > evictionTimeout) {
                 evicted.add(cursor);
             } else if (cursor.kind() == Kind.READER) {
                 handled = Math.min(handled, cursor.position());
@@ -107,7 +108,9 @@ final class Retention {
         List<String> nodes =
                 progress.running(listener).stream().map(Cursor::node).sorted().toList();
         if (!nodes.isEmpty()) {
-            throw new IllegalStateException("The listener \"" + listener + "\" of the topic \"" + progress.topic() + "\" cannot be retired, because it is running on " + LogText.of(nodes.toString()) + ". Remove it from the application first.");
+            throw new IllegalStateException("The listener \"" + listener + "\" of the topic \"" + progress.topic()
+                    + "\" cannot be retired, because it is running on " + LogText.of(nodes.toString())
+                    + ". Remove it from the application first.");
         }
     }
 }

@@ -185,7 +185,9 @@ final class SharedListener<T> implements LogListener {
             if (!wasCalled.get()) {
                 throw failure;
             }
-            return calls.failed(entry, attempt, startNanos, failure) ? Outcome.FAILED : moveToDeadLetters(entry, attempt, failure);
+            return calls.failed(entry, attempt, startNanos, failure)
+                    ? Outcome.FAILED
+                    : moveToDeadLetters(entry, attempt, failure);
         }
         calls.handled(entry, startNanos);
         return Outcome.DONE;
@@ -193,7 +195,8 @@ final class SharedListener<T> implements LogListener {
 
     private Outcome moveToDeadLetters(LogEntry entry, int attempts, Throwable cause) {
         DeadLetterStore store = context.store().deadLetters();
-        return calls.moveToDeadLetters(entry, attempts, cause, letter -> store.replaceDelivery(entry.position(), letter))
+        return calls.moveToDeadLetters(
+                        entry, attempts, cause, letter -> store.replaceDelivery(entry.position(), letter))
                 ? Outcome.DONE
                 : Outcome.LOST;
     }

@@ -31,8 +31,10 @@ public record ElectionResult(long number, ProcessId decidedBy, ProcessId winner,
             return "its priority " + first.priority() + " is the highest; the next is " + second.priority();
         }
         if (first.knowledge() != second.knowledge()) {
-            return "among the candidates with priority " + first.priority() + " it had seen the most messages: " + first.knowledge() + "; the runner-up had seen " + second.knowledge();
+            return "among the candidates with priority " + first.priority() + " it had seen the most messages: "
+                    + first.knowledge() + "; the runner-up had seen " + second.knowledge();
         }
-        return "among the candidates with priority " + first.priority() + " and " + first.knowledge() + " messages it is the first by node id";
+        return "among the candidates with priority " + first.priority() + " and " + first.knowledge()
+                + " messages it is the first by node id";
     }
 }

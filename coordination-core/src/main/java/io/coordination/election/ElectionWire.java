@@ -65,8 +65,8 @@ final class ElectionWire {
     static Envelope read(ProcessId from, Body body) throws MalformedMessageException {
         Reader reader = new Reader(from, body);
         try {
-            Envelope envelope =
-                    new Envelope(GroupSettings.requireName(reader.text(GroupSettings.MAX_NAME_LENGTH)), reader.message());
+            Envelope envelope = new Envelope(
+                    GroupSettings.requireName(reader.text(GroupSettings.MAX_NAME_LENGTH)), reader.message());
             reader.end();
             return envelope;
         } catch (IllegalArgumentException invalid) {

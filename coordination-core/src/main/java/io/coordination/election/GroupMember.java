@@ -66,9 +66,10 @@ final class GroupMember implements ElectionOutlet {
         this.stepper = stepper;
         this.listeners = listeners;
         this.observers = observers;
-        this.nextLeaderPollAt = participant.channel() == null || participant.channel().discovers()
-                ? participant.time().nanos()
-                : Alarm.NEVER;
+        this.nextLeaderPollAt =
+                participant.channel() == null || participant.channel().discovers()
+                        ? participant.time().nanos()
+                        : Alarm.NEVER;
         this.startedAt = participant.time().now().micros() / 1_000;
         this.election = new Election(group, settings, participant.self(), this);
     }
@@ -167,7 +168,10 @@ final class GroupMember implements ElectionOutlet {
             releaseLease();
         } else {
             term = newTerm;
-            listeners.all().forEach(each -> stepper.afterwards(() -> each.enqueue(listener -> listener.elected(newTerm), () -> {})));
+            listeners
+                    .all()
+                    .forEach(each ->
+                            stepper.afterwards(() -> each.enqueue(listener -> listener.elected(newTerm), () -> {})));
         }
     }
 
@@ -241,7 +245,12 @@ final class GroupMember implements ElectionOutlet {
     public void acquireLease(Duration waitAtMost) {
         releaseLease();
         lease = new RequestedLease(stepper);
-        lease.acquire(participant.locks(), leaderLease(), options(settings.lease(), waitAtMost), this::onLeaseAcquired, this::onLeaseLost);
+        lease.acquire(
+                participant.locks(),
+                leaderLease(),
+                options(settings.lease(), waitAtMost),
+                this::onLeaseAcquired,
+                this::onLeaseLost);
     }
 
     private Resource leaderLease() {

@@ -44,7 +44,8 @@ public record GroupSettings(
 
     public GroupSettings {
         if (Math.abs((long) priority) > HIGHEST_PRIORITY) {
-            throw new IllegalArgumentException("priority must be from " + -HIGHEST_PRIORITY + " to " + HIGHEST_PRIORITY + ", but was " + priority + ".");
+            throw new IllegalArgumentException("priority must be from " + -HIGHEST_PRIORITY + " to " + HIGHEST_PRIORITY
+                    + ", but was " + priority + ".");
         }
         Objects.requireNonNull(preference, "preference");
         requireBetween("window", window, MIN_WINDOW, MAX_WINDOW);
@@ -58,7 +59,9 @@ public record GroupSettings(
         if (group.isBlank()
                 || group.length() > MAX_NAME_LENGTH
                 || group.chars().anyMatch(each -> Character.isISOControl(each) || Character.isSurrogate((char) each))) {
-            throw new IllegalArgumentException("The name of a group must have 1 to " + MAX_NAME_LENGTH + " characters, must not be blank, and must not contain control characters or surrogates," + " but was \"" + LogText.of(group) + "\".");
+            throw new IllegalArgumentException("The name of a group must have 1 to " + MAX_NAME_LENGTH
+                    + " characters, must not be blank, and must not contain control characters or surrogates,"
+                    + " but was \"" + LogText.of(group) + "\".");
         }
         return group;
     }
@@ -94,7 +97,8 @@ public record GroupSettings(
 
     private static void requireBetween(String name, Duration value, Duration min, Duration max) {
         if (Objects.requireNonNull(value, name).compareTo(min) < 0 || value.compareTo(max) > 0) {
-            throw new IllegalArgumentException(name + " must be from " + min + " to " + max + ", but was " + value + ".");
+            throw new IllegalArgumentException(
+                    name + " must be from " + min + " to " + max + ", but was " + value + ".");
         }
     }
 }

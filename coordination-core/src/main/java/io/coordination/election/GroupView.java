@@ -85,7 +85,8 @@ final class GroupView {
     }
 
     GroupStatus status(Phase phase, long now) {
-        return new GroupStatus(group, phase, settings, reportedLeader, Duration.ofNanos(now - reportedSince), lastResult);
+        return new GroupStatus(
+                group, phase, settings, reportedLeader, Duration.ofNanos(now - reportedSince), lastResult);
     }
 
     void decided(ElectionResult result) {
@@ -201,7 +202,10 @@ final class GroupView {
         });
         ProcessId currentLeader = standing.leader();
         long at = now - Math.min(standing.age(), MAX_AGE_MILLIS) * NANOS_PER_MILLI;
-        if (currentLeader == null || currentLeader.equals(self) || self.equals(leader()) || !update(currentLeader, standing.term(), at, now)) {
+        if (currentLeader == null
+                || currentLeader.equals(self)
+                || self.equals(leader())
+                || !update(currentLeader, standing.term(), at, now)) {
             return false;
         }
         if (from.equals(currentLeader)) {
@@ -237,7 +241,9 @@ final class GroupView {
         int highest = settings.priority();
         for (var entry : linked.entrySet()) {
             Integer candidatePriority = entry.getValue().priority;
-            if (candidatePriority != null && candidatePriority > highest && entry.getValue().since <= now - SETTLE_TIME_NANOS) {
+            if (candidatePriority != null
+                    && candidatePriority > highest
+                    && entry.getValue().since <= now - SETTLE_TIME_NANOS) {
                 highest = candidatePriority;
                 best = entry.getKey();
             }

@@ -49,7 +49,8 @@ final class LeaderTerm implements Leadership {
     public void ensureHeld() {
         if (!isHeld()) {
             throw new NotLeaderException(
-                    group, "This instance no longer leads \"" + group + "\" because its term " + term() + " has ended.");
+                    group,
+                    "This instance no longer leads \"" + group + "\" because its term " + term() + " has ended.");
         }
     }
 

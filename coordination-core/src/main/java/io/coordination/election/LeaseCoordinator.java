@@ -80,7 +80,10 @@ final class LeaseCoordinator implements InstanceCoordinator {
     private GroupMember find(String group) {
         GroupMember found = groups.get(Objects.requireNonNull(group, "group"));
         if (found == null) {
-            throw new IllegalArgumentException("This instance does not belong to a group named \"" + group + "\"" + (groups.isEmpty() ? "" : "; its groups are " + groups.keySet()) + ". Add the group, for example with coordination.election.groups." + group + ".priority=0, or correct the name.");
+            throw new IllegalArgumentException("This instance does not belong to a group named \"" + group + "\""
+                    + (groups.isEmpty() ? "" : "; its groups are " + groups.keySet())
+                    + ". Add the group, for example with coordination.election.groups." + group
+                    + ".priority=0, or correct the name.");
         }
         return found;
     }
@@ -158,7 +161,8 @@ final class LeaseCoordinator implements InstanceCoordinator {
             }
             ProcessId successor = member.at(now).view.findCandidate(node);
             if (successor == null) {
-                throw new IllegalArgumentException("\"" + node + "\" cannot take over \"" + group + "\": it is not linked to this instance, or is not a candidate.");
+                throw new IllegalArgumentException("\"" + node + "\" cannot take over \"" + group
+                        + "\": it is not linked to this instance, or is not a candidate.");
             }
             member.at(now).stepDown(successor, "it was asked to hand over to " + successor);
             return member.end();
@@ -227,7 +231,9 @@ final class LeaseCoordinator implements InstanceCoordinator {
     @Override
     public void close() {
         try {
-            shutDown().toCompletableFuture().get(stopWithin.plus(CLOSE_GRACE_PERIOD).toMillis(), TimeUnit.MILLISECONDS);
+            shutDown()
+                    .toCompletableFuture()
+                    .get(stopWithin.plus(CLOSE_GRACE_PERIOD).toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException interrupted) {
             InterruptibleThread.interruptAgain();
         } catch (ExecutionException | TimeoutException failure) {

@@ -46,7 +46,8 @@ final class Listeners implements ElectionObserver {
         try {
             executor.execute(task);
         } catch (RuntimeException | Error rejected) {
-            log.error("No thread is available for leadership listeners; notifying them on the calling thread.", rejected);
+            log.error(
+                    "No thread is available for leadership listeners; notifying them on the calling thread.", rejected);
             task.run();
         }
     }

@@ -88,10 +88,7 @@ public final class JobRegistry implements ScheduledJobs, AutoCloseable {
             dispatcher.accept(firing);
         } catch (RuntimeException rejected) {
             log.atLevel(worker.isStopped() ? Level.DEBUG : Level.WARN)
-                    .log(
-                            "The scheduler rejected the job {}, which will be retried: {}",
-                            job.name,
-                            rejected.toString());
+                    .log("The scheduler rejected the job {}, which will be retried: {}", job.name, rejected.toString());
             Object unused = firing.end(Ending.NotRun.DECLINED);
         }
     }

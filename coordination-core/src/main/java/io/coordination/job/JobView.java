@@ -35,7 +35,8 @@ final class JobView {
      */
     void read(@Nullable Row row, Now now) {
         long stored = row == null ? 0 : row.version();
-        unchangedNanos = isReachable && stored == version ? unchangedNanos + Math.min(now.nanos() - readAt, lease / 2) : 0;
+        unchangedNanos =
+                isReachable && stored == version ? unchangedNanos + Math.min(now.nanos() - readAt, lease / 2) : 0;
         readAt = now.nanos();
         isReachable = true;
         version = stored;

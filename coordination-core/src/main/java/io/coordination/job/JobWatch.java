@@ -217,7 +217,9 @@ final class JobWatch {
         if (phase != Phase.IDLE || !settings.firesWithoutStore() || timetable.isEmpty()) {
             return null;
         }
-        JobState known = localRun != null && localRun.isUnrecordedIn(view.state()) ? localRun.recordEndIn(view.state(), now) : view.state();
+        JobState known = localRun != null && localRun.isUnrecordedIn(view.state())
+                ? localRun.recordEndIn(view.state(), now)
+                : view.state();
         Claim other = known.running();
         view.assume(
                 other == null
@@ -241,7 +243,8 @@ final class JobWatch {
         timetable.markMissedUntil(now.time().minus(GRACE));
         if (!skipped.isAfter(now.time().minus(GRACE))) {
             log.warn(
-                    "The job {} was skipped at {}: the store is not responding." + " Set catchUp to run such ticks later.",
+                    "The job {} was skipped at {}: the store is not responding."
+                            + " Set catchUp to run such ticks later.",
                     name,
                     skipped);
         }

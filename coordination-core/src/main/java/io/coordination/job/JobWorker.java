@@ -173,7 +173,8 @@ final class JobWorker {
         long sentAt = time.nanos();
         Rows response;
         try {
-            response = store().read(unread.stream().map(dueJob -> dueJob.job.name).toList());
+            response =
+                    store().read(unread.stream().map(dueJob -> dueJob.job.name).toList());
         } catch (RuntimeException failure) {
             failed(due, failure, calls);
             return false;

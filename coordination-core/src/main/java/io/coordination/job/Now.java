@@ -16,7 +16,9 @@ record Now(long nanos, Instant time) {
 
     /** Converts a time to the monotonic clock. Times far in the future are capped, which is sufficient for timers. */
     long nanosAt(Instant later) {
-        return nanos + (later.isAfter(time.plus(MAX_TIMER_DELAY)) ? MAX_TIMER_DELAY : Duration.between(time, later)).toNanos();
+        return nanos
+                + (later.isAfter(time.plus(MAX_TIMER_DELAY)) ? MAX_TIMER_DELAY : Duration.between(time, later))
+                        .toNanos();
     }
 
     Instant timeAt(long otherNanos) {

@@ -227,7 +227,8 @@ final class Attempt {
 
     /** Closes the attempt. Call this only when none of its bodies or rollbacks is still running in this process. */
     Closing close() {
-        List<Step> pendingRollbacks = steps.values().stream().filter(this::needsRollback).toList();
+        List<Step> pendingRollbacks =
+                steps.values().stream().filter(this::needsRollback).toList();
         if (verdict == Verdict.ABORTED) {
             return new Closing.Repeat(lateSteps());
         }
@@ -240,8 +241,9 @@ final class Attempt {
         }
         boolean keepsResults = steps.values().stream().anyMatch(step -> step.intent.hasId() && isKept(step));
         return new Closing.Write(steps.values().stream()
-                .map(step ->
-                        keepsResults ? Change.closing(step.intent, sentSuccess) : new Change(step.intent, Change.Kind.DELETE))
+                .map(step -> keepsResults
+                        ? Change.closing(step.intent, sentSuccess)
+                        : new Change(step.intent, Change.Kind.DELETE))
                 .toList());
     }
 

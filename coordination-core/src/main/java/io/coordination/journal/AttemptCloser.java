@@ -78,7 +78,8 @@ final class AttemptCloser {
             }
             if (attempt.queryState(Attempt::isTakenOver)) {
                 log.warn(
-                        "The operation {} is undone although its caller's transaction was committed:" + " an instance took it over first.",
+                        "The operation {} is undone although its caller's transaction was committed:"
+                                + " an instance took it over first.",
                         attempt.operationId());
             }
         }

@@ -35,7 +35,8 @@ final class AttemptLocks {
     /** Returns the locks of a step that is about to begin on the calling thread. */
     List<Resource> of(OperationContext step) {
         Set<Resource> locks = new LinkedHashSet<>();
-        step.lease().ifPresent(stepLease -> stepLease.byResource().values().forEach(held -> locks.add(held.resource())));
+        step.lease()
+                .ifPresent(stepLease -> stepLease.byResource().values().forEach(held -> locks.add(held.resource())));
         for (Lease enclosing :
                 manager.current().map(lease -> lease.byResource().values()).orElse(List.of())) {
             Resource lock = enclosing.resource();

@@ -55,7 +55,8 @@ record Definition(
         } catch (RuntimeException ex) {
             throw new DurableOperationException(
                     DurableOperationException.Reason.NOT_STORABLE,
-                    subject(part) + "must be readable from JSON as the declared types." + " Use records or plain values, such as ids. " + ex.getMessage(),
+                    subject(part) + "must be readable from JSON as the declared types."
+                            + " Use records or plain values, such as ids. " + ex.getMessage(),
                     ex);
         }
     }

@@ -30,8 +30,9 @@ final class Definitions {
         synchronized (byName) {
             for (String name : names) {
                 if (byName.containsKey(name)) {
-                    throw new IllegalArgumentException(
-                            "The name \"" + name + "\" must belong to one durable operation, because the journal uses it to" + " find the rollback. Give this operation a different name.");
+                    throw new IllegalArgumentException("The name \"" + name
+                            + "\" must belong to one durable operation, because the journal uses it to"
+                            + " find the rollback. Give this operation a different name.");
                 }
             }
             names.forEach(name -> byName.put(name, definition));

@@ -64,7 +64,8 @@ record DuplicateHandler(InterceptedCall call, Definition definition, RunningAtte
             if (status == StoredAttempt.DuplicateOutcome.OTHER_ARGUMENTS) {
                 throw new DurableOperationException(
                         DurableOperationException.Reason.OTHER_ARGUMENTS,
-                        "The id " + call.id() + " belongs to a call with other arguments." + " Pass the same arguments, or use a different id.",
+                        "The id " + call.id() + " belongs to a call with other arguments."
+                                + " Pass the same arguments, or use a different id.",
                         null);
             }
             if (status == StoredAttempt.DuplicateOutcome.RESULT || attempt.hasSucceeded(holder)) {
@@ -74,7 +75,8 @@ record DuplicateHandler(InterceptedCall call, Definition definition, RunningAtte
                 if (call.options().whenDuplicate() != WhenDuplicate.JOIN
                         || Intent.attemptOf(holder).equals(attempt.id)) {
                     throw call.duplicate(
-                            "The operation " + call.id() + " was refused: a call with this id is still in progress." + " Retry later, or set whenDuplicate to JOIN.");
+                            "The operation " + call.id() + " was refused: a call with this id is still in progress."
+                                    + " Retry later, or set whenDuplicate to JOIN.");
                 }
                 parts.context().sleep(backoff);
                 backoff = Collections.min(List.of(backoff.multipliedBy(2), MAX_BACKOFF));
@@ -113,7 +115,10 @@ record DuplicateHandler(InterceptedCall call, Definition definition, RunningAtte
         } catch (RuntimeException ex) {
             throw new DurableOperationException(
                     DurableOperationException.Reason.UNREADABLE_RESULT,
-                    "The operation " + call.id() + " has already succeeded and does not run again." + " Its stored result must be readable as " + definition.resultType().getTypeName() + ". Keep that type readable for as long as results are retained.",
+                    "The operation " + call.id() + " has already succeeded and does not run again."
+                            + " Its stored result must be readable as "
+                            + definition.resultType().getTypeName()
+                            + ". Keep that type readable for as long as results are retained.",
                     ex);
         }
     }

@@ -197,7 +197,9 @@ final class DurableCall implements Journaled {
             } catch (RuntimeException failure) {
                 throw new DurableOperationException(
                         DurableOperationException.Reason.JOURNAL_UNAVAILABLE,
-                        "The rollback of " + call.id() + " waits for the journal. It runs as soon as the journal confirms that the" + " operation has not succeeded.",
+                        "The rollback of " + call.id()
+                                + " waits for the journal. It runs as soon as the journal confirms that the"
+                                + " operation has not succeeded.",
                         failure);
             }
             if (!attempt.queryState(state -> state.mayUndo(id))) {
@@ -254,7 +256,10 @@ final class DurableCall implements Journaled {
         try {
             parts.journal().write(List.of(new Change(intent(), Change.Kind.UNDONE)));
         } catch (RuntimeException failure) {
-            log.debug("Failed to record in the journal that {} was undone, so its rollback may run again", call.id(), failure);
+            log.debug(
+                    "Failed to record in the journal that {} was undone, so its rollback may run again",
+                    call.id(),
+                    failure);
         }
     }
 

@@ -66,7 +66,8 @@ public final class DurableOperation<A extends @Nullable Object, R extends @Nulla
         });
     }
 
-    private record InterceptorFactory(CallArguments arguments, JournalComponents parts) implements OperationInterceptor.Factory {
+    private record InterceptorFactory(CallArguments arguments, JournalComponents parts)
+            implements OperationInterceptor.Factory {
 
         @Override
         public OperationInterceptor create(InterceptedCall call) {
@@ -94,8 +95,8 @@ public final class DurableOperation<A extends @Nullable Object, R extends @Nulla
         @Override
         public LockOptions lockOptions(LockOptions configured) {
             Duration lease = parts.context().settings().lease();
-            boolean isDefault =
-                    configured.renew() && configured.lease().equals(LockOptions.defaults().lease());
+            boolean isDefault = configured.renew()
+                    && configured.lease().equals(LockOptions.defaults().lease());
             return isDefault && lease.compareTo(configured.lease()) < 0 ? configured.withLease(lease) : configured;
         }
     }

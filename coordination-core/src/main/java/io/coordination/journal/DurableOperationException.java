@@ -48,7 +48,8 @@ public final class DurableOperationException extends CoordinationException {
                 ? existing
                 : new DurableOperationException(
                         Reason.JOURNAL_UNAVAILABLE,
-                        consequence + " because the journal of durable operations is unavailable." + " See the cause for details, and retry when the journal is available.",
+                        consequence + " because the journal of durable operations is unavailable."
+                                + " See the cause for details, and retry when the journal is available.",
                         failure);
     }
 

@@ -40,7 +40,8 @@ public final class DurableOperations implements AutoCloseable {
         Definitions definitions = new Definitions();
         Takeover takeover = new Takeover(context, owner, definitions);
         Recovery recovery = new Recovery(context, owner, definitions, takeover);
-        parts = new JournalComponents(context, owner, definitions, new AttemptCloser(context, owner, recovery::poll), recovery);
+        parts = new JournalComponents(
+                context, owner, definitions, new AttemptCloser(context, owner, recovery::poll), recovery);
         guard = new LockGuard(parts, takeover);
     }
 

@@ -34,7 +34,9 @@ record LateSteps(JournalContext context, Owner owner) {
                 return false;
             }
             owner.release(rootId, aborts, "");
-            log.info("The operation {} kept running after it was taken over, and will be undone again.", lateAttempt.operationId());
+            log.info(
+                    "The operation {} kept running after it was taken over, and will be undone again.",
+                    lateAttempt.operationId());
             return true;
         } finally {
             owner.leave(attempt);
@@ -79,7 +81,9 @@ record LateSteps(JournalContext context, Owner owner) {
 
     private static void warnAboutLateEffect(Intent step) {
         log.warn(
-                "The operation {} kept running after it was undone, and has since been called again." + " Its rollback does not run again, because it would undo the later call." + " Check for a late effect, and pass OperationContext.attemptId() to remote systems.",
+                "The operation {} kept running after it was undone, and has since been called again."
+                        + " Its rollback does not run again, because it would undo the later call."
+                        + " Check for a late effect, and pass OperationContext.attemptId() to remote systems.",
                 step.operationId());
     }
 }

@@ -186,12 +186,15 @@ final class OutermostInterceptor implements Journaled {
             return new Result(committedValue, null);
         }
         if (verdict != Attempt.Verdict.OPEN) {
-            throw result.failure() instanceof DurableOperationException durableFailure ? durableFailure : attempt.notCommittedError(result.failure());
+            throw result.failure() instanceof DurableOperationException durableFailure
+                    ? durableFailure
+                    : attempt.notCommittedError(result.failure());
         }
         if (result.failure() == null) {
             throw new DurableOperationException(
                     DurableOperationException.Reason.ABORTED,
-                    "The operation " + call.id() + " is undone because its transaction was rolled back." + " Throw an exception to report the reason to the caller.",
+                    "The operation " + call.id() + " is undone because its transaction was rolled back."
+                            + " Throw an exception to report the reason to the caller.",
                     null);
         }
         return result;

@@ -109,7 +109,8 @@ final class Owner {
     boolean mayTakeOver(String attempt, String owner) {
         Moment now = context.time().now();
         synchronized (lease) {
-            return !activeAttempts.containsKey(attempt) && (owner.isEmpty() || owner.equals(id) || lease.maySuspectOthers(now));
+            return !activeAttempts.containsKey(attempt)
+                    && (owner.isEmpty() || owner.equals(id) || lease.maySuspectOthers(now));
         }
     }
 
@@ -152,7 +153,8 @@ final class Owner {
     void reportHanging(String rootId, Progress progress, String problem) {
         log.warn("{} Its operation is stuck until the rollback ends.", problem);
         try {
-            boolean unused = context.journal().get().replace(rootId, progress, progress.delayed(problem, Duration.ZERO));
+            boolean unused =
+                    context.journal().get().replace(rootId, progress, progress.delayed(problem, Duration.ZERO));
         } catch (RuntimeException failure) {
             log.debug("Failed to record the hanging rollback in the journal", failure);
         }

@@ -219,7 +219,9 @@ final class RunningAttempt {
         return queryState(Attempt::verdict) == Attempt.Verdict.ABORTED
                 ? new DurableOperationException(
                         DurableOperationException.Reason.ABORTED,
-                        "The operation " + operationId + " is undone, because this instance was considered dead or has lost the lock." + " Call it again.",
+                        "The operation " + operationId
+                                + " is undone, because this instance was considered dead or has lost the lock."
+                                + " Call it again.",
                         cause)
                 : new DurableOperationException(
                         DurableOperationException.Reason.OUTCOME_UNKNOWN,

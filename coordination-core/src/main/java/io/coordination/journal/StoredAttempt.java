@@ -110,7 +110,9 @@ record StoredAttempt(List<StoredStep> steps) {
         if (!step.intent().fingerprint().equals(fingerprint)) {
             return DuplicateOutcome.OTHER_ARGUMENTS;
         }
-        return isKept(step) || step.progress().state() == Progress.State.CLOSED ? DuplicateOutcome.RESULT : DuplicateOutcome.OPEN;
+        return isKept(step) || step.progress().state() == Progress.State.CLOSED
+                ? DuplicateOutcome.RESULT
+                : DuplicateOutcome.OPEN;
     }
 
     private boolean isKept(StoredStep step) {

@@ -130,7 +130,8 @@ final class Takeover {
         return attempt.isWaiting() ? attempt.root().progress().problem() : undo(attempt, held, HOLDER_TIMEOUT);
     }
 
-    private String undo(StoredAttempt first, Map<Resource, Lease> alreadyHeld, Duration wait) throws InterruptedException {
+    private String undo(StoredAttempt first, Map<Resource, Lease> alreadyHeld, Duration wait)
+            throws InterruptedException {
         String id = Intent.attemptOf(first.root().id());
         if (!owner.enter(id)) {
             return BUSY;
@@ -180,7 +181,9 @@ final class Takeover {
             return reportUnknown(attempt, observed, unreadable);
         }
         if (attempt.hasCrashedTooOften()) {
-            String problem = "The last " + observed.crashes() + " attempts to undo it reported no outcome, so the rollback may be crashing its instance." + " Only an operator can start another attempt.";
+            String problem = "The last " + observed.crashes()
+                    + " attempts to undo it reported no outcome, so the rollback may be crashing its instance."
+                    + " Only an operator can start another attempt.";
             return report(attempt, observed, observed.delayed(problem, NEVER));
         }
         long leaseMark = owner.holdLease();
@@ -193,7 +196,8 @@ final class Takeover {
             if (!owner.isUnbroken(leaseMark) && !isClaimed(rootId, claim)) {
                 return BUSY;
             }
-            String failure = rollbacks.run(step, held, claim.tries(), timeoutProblem -> owner.reportHanging(rootId, claim, timeoutProblem));
+            String failure = rollbacks.run(
+                    step, held, claim.tries(), timeoutProblem -> owner.reportHanging(rootId, claim, timeoutProblem));
             if (failure.isEmpty() && steps.size() > 1) {
                 journal.write(List.of(new Change(step.step().intent(), Change.Kind.UNDONE)));
             }
@@ -224,13 +228,16 @@ final class Takeover {
     private String reportOpenTransaction(StoredAttempt attempt, Progress observed) {
         Progress next = observed.withTryCounted();
         String problem = "A transaction of its owner is still open. The owner may be paused.";
-        return report(attempt, observed, next.delayed(problem, context.settings().backoff(next.tries())));
+        return report(
+                attempt, observed, next.delayed(problem, context.settings().backoff(next.tries())));
     }
 
     private String reportUnknown(StoredAttempt attempt, Progress observed, Rollbacks.UnreadableException unreadable) {
         String problem = String.valueOf(unreadable.getMessage());
         log.debug("{}", problem, unreadable);
-        return observed.state() == Progress.State.UNKNOWN ? problem : report(attempt, observed, observed.unknown(problem));
+        return observed.state() == Progress.State.UNKNOWN
+                ? problem
+                : report(attempt, observed, observed.unknown(problem));
     }
 
     private String report(StoredAttempt attempt, Progress observed, Progress next) {

@@ -185,7 +185,8 @@ final class BatchDispatcher {
                 InFlightBatch inFlight = new InFlightBatch(batch, sent, time.nanos() + BATCH_COMPLETION_TIMEOUT);
                 boolean unused = locked(() -> inFlightBatches.add(inFlight));
                 alarm.ringNoLaterThan(inFlight.deadline());
-                Object unusedStage = CompletableFuture.allOf(pending).whenComplete((all, failure) -> completeBatch(inFlight));
+                Object unusedStage =
+                        CompletableFuture.allOf(pending).whenComplete((all, failure) -> completeBatch(inFlight));
             }
         }
     }
@@ -226,8 +227,8 @@ final class BatchDispatcher {
                 .collect(Collectors.partitioningBy(sent -> sent.answer().isDone()));
         sendAndDispatch(recordAnswers(inFlight.batch(), byDone.getOrDefault(true, List.of())));
         for (SentCall delayed : byDone.getOrDefault(false, List.of())) {
-            Object unused =
-                    delayed.answer().whenComplete((answer, failure) -> sendAndDispatch(recordAnswers(null, List.of(delayed))));
+            Object unused = delayed.answer()
+                    .whenComplete((answer, failure) -> sendAndDispatch(recordAnswers(null, List.of(delayed))));
         }
     }
 
@@ -279,7 +280,9 @@ final class BatchDispatcher {
 
     private long tick() {
         long now = time.nanos();
-        locked(() -> inFlightBatches.stream().filter(inFlight -> inFlight.deadline() <= now).toList())
+        locked(() -> inFlightBatches.stream()
+                        .filter(inFlight -> inFlight.deadline() <= now)
+                        .toList())
                 .forEach(this::completeBatch);
         if (locked(queue::due) <= now) {
             Throwable timeout = listener.timedOut();
@@ -290,7 +293,8 @@ final class BatchDispatcher {
                 return replies;
             }));
         }
-        return locked(() -> inFlightBatches.stream().mapToLong(InFlightBatch::deadline).reduce(queue.due(), Math::min));
+        return locked(() ->
+                inFlightBatches.stream().mapToLong(InFlightBatch::deadline).reduce(queue.due(), Math::min));
     }
 
     private static void dispatchReplies(List<Reply> replies) {
@@ -299,7 +303,8 @@ final class BatchDispatcher {
                 reply.caller().reply.accept(reply.answer());
             } catch (RuntimeException | Error handlerFailure) {
                 log.error(
-                        "The response {} could not be handled. Later steps still run." + " Please report this as a bug.",
+                        "The response {} could not be handled. Later steps still run."
+                                + " Please report this as a bug.",
                         reply.answer(),
                         handlerFailure);
             }

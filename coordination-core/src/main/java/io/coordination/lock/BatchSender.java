@@ -68,8 +68,7 @@ final class BatchSender {
         };
     }
 
-    private static List<? extends CompletableFuture<?>> sendBatch(LeaseBatches batches, Batch batch)
-            throws Exception {
+    private static List<? extends CompletableFuture<?>> sendBatch(LeaseBatches batches, Batch batch) throws Exception {
         Stream<StoreCall> calls = batch.calls().stream();
         return switch (batch.kind()) {
             case ACQUIRE -> batches.acquire(calls.map(StoreCall::request).toList());

@@ -87,7 +87,8 @@ final class BlockedHolders implements LongWaits {
         long deadline = waiter.since.micros() + waiter.options.waitNanos() / 1000;
         List<Runnable> refusals = new ArrayList<>();
         BlockedThread added = locked(() -> {
-            BlockedThread blocked = new BlockedThread(new Wait(waiter.holder, nextWaitNumber++, deadline, wanted), waiter, refuse);
+            BlockedThread blocked =
+                    new BlockedThread(new Wait(waiter.holder, nextWaitNumber++, deadline, wanted), waiter, refuse);
             byThread.put(blocked.thread, blocked);
             shortWaits.put(blocked.wait, blocked);
             breakDeadlocks(List.of(blocked.wait), this::holdsInFrames, 1, refusals);

@@ -159,8 +159,8 @@ final class EffectRunner {
     }
 
     private void notAcquired(Waiter waiter, LockNotAcquiredException.@Nullable Reason reason, Moment at) {
-        observers.tell(
-                observer -> observer.notAcquired(waiter.resource, between(waiter.since, at), waiter.isReported, reason));
+        observers.tell(observer ->
+                observer.notAcquired(waiter.resource, between(waiter.since, at), waiter.isReported, reason));
     }
 
     private static Duration between(Moment from, Moment to) {
@@ -174,7 +174,8 @@ final class EffectRunner {
         log.atLevel(riskWarnings.isAllowed() ? Level.WARN : Level.DEBUG)
                 .setCause(cause)
                 .log(
-                        "The lease on {} with token {} is at risk: its renewal {}." + " The renewal is retried until the deadline.{}",
+                        "The lease on {} with token {} is at risk: its renewal {}."
+                                + " The renewal is retried until the deadline.{}",
                         grant.waiter.resource,
                         grant.token(),
                         cause == null ? "got no response" : "failed",
@@ -184,7 +185,8 @@ final class EffectRunner {
 
     private void heldLong(Grant grant) {
         log.warn(
-                "The lease on {} with token {} has been held by {} for half of its maximum hold of {}," + " after which it ends. Shorten the work, or raise maximum-hold.",
+                "The lease on {} with token {} has been held by {} for half of its maximum hold of {},"
+                        + " after which it ends. Shorten the work, or raise maximum-hold.",
                 grant.waiter.resource,
                 grant.token(),
                 grant.waiter.holder,

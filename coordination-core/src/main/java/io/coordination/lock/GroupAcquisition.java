@@ -128,7 +128,9 @@ final class GroupAcquisition {
     LockNotAcquiredException explain(LockNotAcquiredException refused) {
         if (isStoreFailure(refused) && refused.getCause() instanceof TimeoutException && nanosLeft < waitNanos / 2) {
             Refusal busy = Refusal.busy(null)
-                    .withBottleneck("The preceding locks in the same call (" + acquired.size() + " of " + locks.resources().size() + ") took most of that time. Raise wait-at-most, or lock fewer resources in one call.");
+                    .withBottleneck("The preceding locks in the same call (" + acquired.size() + " of "
+                            + locks.resources().size()
+                            + ") took most of that time. Raise wait-at-most, or lock fewer resources in one call.");
             return new LockNotAcquiredException(refused.resource(), busy, Duration.ofNanos(time.nanos() - startedAt));
         }
         return refused;

@@ -136,7 +136,8 @@ final class LeaseHandle implements Lease {
     @Override
     public void onLost(Consumer<? super LeaseLoss> listener) {
         Objects.requireNonNull(listener, "listener");
-        Runnable callback = manager.callbacks.apply(() -> notifyListener(listener, Objects.requireNonNull(grant.loss())));
+        Runnable callback =
+                manager.callbacks.apply(() -> notifyListener(listener, Objects.requireNonNull(grant.loss())));
         grant.lossListeners().add(loss -> callback.run());
     }
 

@@ -14,7 +14,9 @@ public final class LeaseLostException extends CoordinationException {
 
     LeaseLostException(LeaseLoss loss) {
         super(
-                loss.describe() + " Another holder may have acted on the resource since then." + " Treat the work done under this lease as not done, unless the resource checked the" + " token. Renew more reliably, lengthen the lease or shorten the work.",
+                loss.describe() + " Another holder may have acted on the resource since then."
+                        + " Treat the work done under this lease as not done, unless the resource checked the"
+                        + " token. Renew more reliably, lengthen the lease or shorten the work.",
                 null);
         this.loss = loss;
     }

@@ -60,7 +60,8 @@ public record LockOptions(
         if (waitAtMost != null) {
             requireWithinMaximum("waitAtMost", waitAtMost);
             if (waitAtMost.isNegative()) {
-                throw new IllegalArgumentException("waitAtMost must not be negative, but was " + waitAtMost + ". Zero tries once; null means retryInterval times maxRetries.");
+                throw new IllegalArgumentException("waitAtMost must not be negative, but was " + waitAtMost
+                        + ". Zero tries once; null means retryInterval times maxRetries.");
             }
         }
         requireWithinMaximum("minimumHold", minimumHold);

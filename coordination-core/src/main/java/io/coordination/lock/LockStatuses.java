@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * Reads the resources that a manager holds and waits for. Each held permit has its own status, whereas callers that are
  * waiting for any permit are reported under the lock.
  */
-record LockStatuses(TimeSource time, List<Stripe> allStripes, Function<Resource, Stripe> stripes, PermitQueues permits) {
+record LockStatuses(
+        TimeSource time, List<Stripe> allStripes, Function<Resource, Stripe> stripes, PermitQueues permits) {
 
     List<LockStatus> locks() {
         Map<Resource, LockStatus> found = new HashMap<>();

@@ -25,7 +25,8 @@ final class LossListeners {
             knownLoss = loss;
             if (knownLoss == null) {
                 if (listeners.size() == MAX_LISTENERS) {
-                    throw new IllegalStateException("A lease must not have more than " + MAX_LISTENERS + " loss listeners. Register one per lease, not one per use.");
+                    throw new IllegalStateException("A lease must not have more than " + MAX_LISTENERS
+                            + " loss listeners. Register one per lease, not one per use.");
                 }
                 listeners.add(listener);
             }

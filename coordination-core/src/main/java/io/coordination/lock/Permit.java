@@ -25,7 +25,9 @@ public record Permit(Resource lock, int number, int limit) {
     static void requireSpaceForSuffix(Resource lock, int limit) {
         int maxLength = Resource.LONGEST - (SEPARATOR + (limit - 1)).length();
         if (lock.name().length() + lock.key().length() > maxLength) {
-            throw new IllegalArgumentException("The name and the key of a lock with " + limit + " permits must have at most " + maxLength + " characters together, but those of " + lock + " are longer. Use a shorter key, such as an id.");
+            throw new IllegalArgumentException("The name and the key of a lock with " + limit
+                    + " permits must have at most " + maxLength + " characters together, but those of " + lock
+                    + " are longer. Use a shorter key, such as an id.");
         }
     }
 

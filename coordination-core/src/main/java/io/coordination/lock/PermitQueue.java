@@ -202,7 +202,8 @@ final class PermitQueue {
      */
     long settle(Moment now) {
         while (searchDue() <= now.nanos()) {
-            searchAnswered(oldestSearch(), new AcquireAnswer.Unknown(new TimeoutException("no response from the store")));
+            searchAnswered(
+                    oldestSearch(), new AcquireAnswer.Unknown(new TimeoutException("no response from the store")));
         }
         for (Waiter expired : callers.takeTimedOut(now)) {
             nonWaitingCallers -= expired.triesOnce() ? 1 : 0;
@@ -311,7 +312,8 @@ final class PermitQueue {
     private void requeue(Moment now) {
         Ticket first = callers.queue.element().ticket;
         requeueDue = Alarm.NEVER;
-        if (placeholders.isEmpty() || placeholders.keySet().iterator().next().callerTicket.equals(first)) {
+        if (placeholders.isEmpty()
+                || placeholders.keySet().iterator().next().callerTicket.equals(first)) {
             return;
         }
         if (requeuedAt + REQUEUE_INTERVAL <= now.nanos()) {

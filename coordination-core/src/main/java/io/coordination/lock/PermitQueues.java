@@ -182,7 +182,10 @@ final class PermitQueues {
 
         @Override
         public void reassign(Grant placeholderGrant, Waiter caller) {
-            serve(caller, placeholderGrant.waiter.resource, (permit, holder, now) -> permit.reassign(placeholderGrant, holder, now));
+            serve(
+                    caller,
+                    placeholderGrant.waiter.resource,
+                    (permit, holder, now) -> permit.reassign(placeholderGrant, holder, now));
         }
 
         /** If the lease has ended in the meantime, the caller is queued again. */
@@ -210,7 +213,8 @@ final class PermitQueues {
         @Override
         public void join(Placeholder placeholder) {
             placeholder.firstAnswer.thenRun(() -> step((unusedQueue, now) -> queue.placeholderAnswered(placeholder)));
-            placeholder.thenAccept(outcome -> step((unusedQueue, now) -> queue.placeholderEnded(placeholder, outcome, now)));
+            placeholder.thenAccept(
+                    outcome -> step((unusedQueue, now) -> queue.placeholderEnded(placeholder, outcome, now)));
             stepper.afterwards(() -> {
                 if (manager.counters.hasResourceCapacity()) {
                     stepLock(placeholder.resource, (permit, now) -> permit.acquire(placeholder, now));

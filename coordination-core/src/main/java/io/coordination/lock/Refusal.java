@@ -36,7 +36,10 @@ record Refusal(
     String toMessage(Resource resource, Duration waited) {
         String notAcquired = "The lock " + resource + " was not acquired";
         if (deadlock != null) {
-            return notAcquired + " because of a deadlock: " + deadlock + ". This caller was refused so that the others can proceed." + " Take the locks in one call (repeat @WithLock, or use runAll), or in the same order" + " everywhere.";
+            return notAcquired + " because of a deadlock: " + deadlock
+                    + ". This caller was refused so that the others can proceed."
+                    + " Take the locks in one call (repeat @WithLock, or use runAll), or in the same order"
+                    + " everywhere.";
         }
         if (bottleneck != null) {
             return notAcquired + " within " + waited.toMillis() + " ms, and nothing is held. " + bottleneck;
@@ -47,9 +50,11 @@ record Refusal(
                         + (holder == null ? "others held it." : "held by " + holder + ".")
                         + " Raise wait-at-most, shorten the work done under the lock, or handle this exception.";
             case STORE_UNAVAILABLE ->
-                notAcquired + " within " + waited.toMillis() + " ms: the store did not answer (" + cause + "). Nothing is held. Retry; if it keeps failing, check the store.";
+                notAcquired + " within " + waited.toMillis() + " ms: the store did not answer (" + cause
+                        + "). Nothing is held. Retry; if it keeps failing, check the store.";
             case FULL ->
-                notAcquired + ": this instance has reached its limit of waiters or resources." + " Reduce the number of concurrent callers, shorten wait-at-most, or raise the limits.";
+                notAcquired + ": this instance has reached its limit of waiters or resources."
+                        + " Reduce the number of concurrent callers, shorten wait-at-most, or raise the limits.";
             case SHUT_DOWN -> notAcquired + ": the lock manager is shutting down.";
         };
     }

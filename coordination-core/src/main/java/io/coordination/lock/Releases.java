@@ -24,7 +24,11 @@ final class Releases {
 
     /** @param confirmation completes with the store's first response, or when the release is abandoned */
     private record Pending(
-            Effect.Release effect, long until, long nextAttempt, long retryInterval, CompletableFuture<Boolean> confirmation) {}
+            Effect.Release effect,
+            long until,
+            long nextAttempt,
+            long retryInterval,
+            CompletableFuture<Boolean> confirmation) {}
 
     Releases(Resource resource, Queue<Effect> effects) {
         this.resource = resource;
@@ -91,7 +95,11 @@ final class Releases {
             }
             effects.add(release.effect);
             return new Pending(
-                    release.effect, release.until, now.nanos() + release.retryInterval, release.retryInterval, release.confirmation);
+                    release.effect,
+                    release.until,
+                    now.nanos() + release.retryInterval,
+                    release.retryInterval,
+                    release.confirmation);
         });
     }
 

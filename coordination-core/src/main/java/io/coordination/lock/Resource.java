@@ -24,7 +24,9 @@ public record Resource(String name, String key) {
         requireText("name", name);
         requireText("key", key);
         if (name.length() + key.length() > LONGEST) {
-            throw new IllegalArgumentException("A lock name and its key must have at most " + LONGEST + " characters together, but \"" + escape(name) + "\" has " + name.length() + " and its key " + key.length() + ". Use a shorter key, such as an id.");
+            throw new IllegalArgumentException("A lock name and its key must have at most " + LONGEST
+                    + " characters together, but \"" + escape(name) + "\" has " + name.length() + " and its key "
+                    + key.length() + ". Use a shorter key, such as an id.");
         }
     }
 

@@ -308,7 +308,10 @@ final class ResourceLock {
 
     private void attemptIfDue(Moment now) {
         Waiter first = waiters.queue.peek();
-        if (first != null && storeRequest != null && !storeRequest.isOutstanding() && storeRequest.due() <= now.nanos()) {
+        if (first != null
+                && storeRequest != null
+                && !storeRequest.isOutstanding()
+                && storeRequest.due() <= now.nanos()) {
             effects.add(new Effect.Acquire(storeRequest.attempt(resource, first.holder, now)));
         }
     }

@@ -44,8 +44,9 @@ final class Stripe {
     private final BooleanSupplier tryToEnter = lock::tryLock;
     private final Map<Resource, Entry> entries = new HashMap<>();
     private final ArrayDeque<Entry> lingering = new ArrayDeque<>();
-    final TreeSet<Entry> timers = new TreeSet<>((first, second) ->
-            first.timer != second.timer ? Long.compare(first.timer, second.timer) : Long.compare(first.number, second.number));
+    final TreeSet<Entry> timers = new TreeSet<>((first, second) -> first.timer != second.timer
+            ? Long.compare(first.timer, second.timer)
+            : Long.compare(first.number, second.number));
     private long nextNumber;
 
     /** A step that receives its argument as a parameter, which avoids allocating a lambda per call. */
@@ -181,7 +182,8 @@ final class Stripe {
      */
     void releaseLeasesOfExitingThreads() {
         List<Grant> held = new ArrayList<>();
-        forEach((resource, resourceLock) -> Optional.ofNullable(resourceLock.held()).ifPresent(held::add));
+        forEach((resource, resourceLock) ->
+                Optional.ofNullable(resourceLock.held()).ifPresent(held::add));
         for (Grant grant : held) {
             RunningBody work = grant.work;
             if (work != null && work.isExiting()) {

@@ -301,8 +301,8 @@ final class StripedLockManager implements DistributedLockManager {
                 return guarded.outcomeOf(waiter, refuse);
             }
             frames.publish();
-            try (var blocked =
-                    blockedHolders.add(waiter, PermitQueues.candidateResources(waiter), refusal -> refuse(waiter, refusal))) {
+            try (var blocked = blockedHolders.add(
+                    waiter, PermitQueues.candidateResources(waiter), refusal -> refuse(waiter, refusal))) {
                 return guarded.outcomeOf(waiter, refuse);
             }
         } catch (InterruptedException interrupted) {
@@ -316,7 +316,9 @@ final class StripedLockManager implements DistributedLockManager {
     private Waiter begin(Resource resource, LockOptions requestedOptions) {
         Objects.requireNonNull(resource, "resource");
         Objects.requireNonNull(requestedOptions, "options");
-        LockOptions options = requestedOptions.lease().compareTo(maxLease) > 0 ? requestedOptions.withLease(maxLease) : requestedOptions;
+        LockOptions options = requestedOptions.lease().compareTo(maxLease) > 0
+                ? requestedOptions.withLease(maxLease)
+                : requestedOptions;
 
         if (options.permits() > 1) {
             Permit.requireSpaceForSuffix(resource, options.permits());

@@ -161,7 +161,8 @@ final class ThreadFrames {
         @Override
         public void close() {
             if (!body.isOnCallingThread()) {
-                throw new IllegalStateException("A frame must be closed on the thread that entered it." + " The lease itself may be passed to another thread and entered there.");
+                throw new IllegalStateException("A frame must be closed on the thread that entered it."
+                        + " The lease itself may be passed to another thread and entered there.");
             }
             if (isClosed) {
                 return;

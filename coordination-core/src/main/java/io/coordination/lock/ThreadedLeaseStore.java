@@ -112,7 +112,8 @@ public final class ThreadedLeaseStore implements LeaseStore, AutoCloseable {
         if (storeBottleneck != null || lastFailure != null || !dispatcher.renewalsAreBehind()) {
             return storeBottleneck;
         }
-        return "The store does not keep up with the renewals of the held leases, which take priority." + " Check the store, hold fewer leases, or make them longer.";
+        return "The store does not keep up with the renewals of the held leases, which take priority."
+                + " Check the store, hold fewer leases, or make them longer.";
     }
 
     /** {@return the failure of the latest call, or null if the store responded} */
@@ -160,7 +161,9 @@ public final class ThreadedLeaseStore implements LeaseStore, AutoCloseable {
     private TimeoutException recordTimeout() {
         String bottleneck = bottleneck();
         Throwable previousFailure = lastFailure;
-        TimeoutException timedOut = new TimeoutException("no answer within " + timeout.toMillis() + " ms" + (previousFailure == null ? "" : "; an earlier call failed: " + previousFailure) + (bottleneck == null ? "" : ". " + bottleneck));
+        TimeoutException timedOut = new TimeoutException("no answer within " + timeout.toMillis() + " ms"
+                + (previousFailure == null ? "" : "; an earlier call failed: " + previousFailure)
+                + (bottleneck == null ? "" : ". " + bottleneck));
         problem = timedOut;
         return timedOut;
     }

@@ -18,7 +18,8 @@ final class WaitingRenewals {
     private record QueuedRenewal(StoreCall call, long expiresAt) {}
 
     private final Map<Key, StoreCall> byLease = new HashMap<>();
-    private final PriorityQueue<QueuedRenewal> queue = new PriorityQueue<>(Comparator.comparingLong(QueuedRenewal::expiresAt));
+    private final PriorityQueue<QueuedRenewal> queue =
+            new PriorityQueue<>(Comparator.comparingLong(QueuedRenewal::expiresAt));
 
     void add(StoreCall call) {
         StoreCall waiting = byLease.putIfAbsent(key(call), call);

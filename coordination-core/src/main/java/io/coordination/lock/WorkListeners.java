@@ -32,7 +32,8 @@ final class WorkListeners {
             return;
         }
         LastCall last = lastCall.get();
-        if (last.startedAt < grantedAt || (last.startedAt == grantedAt && !lease.token().equals(last.token))) {
+        if (last.startedAt < grantedAt
+                || (last.startedAt == grantedAt && !lease.token().equals(last.token))) {
             long startedAt = time.nanos();
             listeners.forEach(listener -> listener.beforeWork(lease));
             last.startedAt = startedAt;

@@ -63,8 +63,10 @@ final class AfterStep implements Effects {
 
     @Override
     public void notifyCaller(Turn turn, Ending ending, @Nullable Object result) {
-        effects =
-                Turn.with(effects, () -> completeStages(((OperationCall<?>) turn).completeResult(ending.outcome(), result, ending.failure())));
+        effects = Turn.with(
+                effects,
+                () -> completeStages(
+                        ((OperationCall<?>) turn).completeResult(ending.outcome(), result, ending.failure())));
         targets.signalProgress.run();
     }
 
@@ -122,13 +124,15 @@ final class AfterStep implements Effects {
         RunningBody runningBody = rollback == null ? call.runningBody : call.runningRollback;
         Throwable stack = runningBody == null ? null : runningBody.stack();
         log.warn(
-                "{} {} ({}) is still running although it was cancelled {} ago; {}." + " Its turn is handled according to onAbandoned={}. Make it respond to {}.",
+                "{} {} ({}) is still running although it was cancelled {} ago; {}."
+                        + " Its turn is handled according to onAbandoned={}. Make it respond to {}.",
                 rollback == null ? "The operation" : "The rollback of",
                 turn.id,
                 call.name(),
                 turn.options.cancelGrace(),
                 stack == null
-                        ? "its method has returned, but the returned stage has not completed, or work" + " that it started has not finished"
+                        ? "its method has returned, but the returned stage has not completed, or work"
+                                + " that it started has not finished"
                         : "it is running on the thread " + call.thread,
                 turn.options.onAbandoned(),
                 rollback == null ? "interrupts, or OperationContext.onCancel" : "interrupts",
@@ -151,7 +155,10 @@ final class AfterStep implements Effects {
 
     @Override
     public void settled(Turn turn, OperationReport report) {
-        log.debug(turn.run == null ? "{} ended as {} before its turn came" : "{} has finished: {}", turn, report.outcome());
+        log.debug(
+                turn.run == null ? "{} ended as {} before its turn came" : "{} has finished: {}",
+                turn,
+                report.outcome());
         OperationCall<?> call = (OperationCall<?>) turn;
         Object result = turn.run == null ? null : turn.run.result;
         // Notify the caller again: the thread responsible may not have done so yet, and the result must complete before
@@ -195,7 +202,11 @@ final class AfterStep implements Effects {
     public void slotShortage() {
         TurnRules rules = targets.lifecycle.turns.registry.rules;
         log.warn(
-                "An operation has waited {} s or more only for a slot: the executor \"{}\" runs {} at" + " a time, even if their keys differ. If operations may run concurrently, raise" + " coordination.operations.concurrency, or OperationExecutorBuilder.concurrency for a" + " custom executor. If there are several slots, one is reserved for critical" + " operations. This warning is logged only once.",
+                "An operation has waited {} s or more only for a slot: the executor \"{}\" runs {} at"
+                        + " a time, even if their keys differ. If operations may run concurrently, raise"
+                        + " coordination.operations.concurrency, or OperationExecutorBuilder.concurrency for a"
+                        + " custom executor. If there are several slots, one is reserved for critical"
+                        + " operations. This warning is logged only once.",
                 SlotShortageDetector.THRESHOLD.toSeconds(),
                 rules.executor(),
                 rules.nonCriticalSlots());

@@ -69,7 +69,8 @@ final class CallLease {
 
     private Lease acquire(LockSet locks) throws InterruptedException {
         if (manager == null) {
-            throw new IllegalStateException("The operation " + operation.name() + " needs the lock " + lock + ", but its executor has no lock manager. Set one with OperationExecutorBuilder.locks.");
+            throw new IllegalStateException("The operation " + operation.name() + " needs the lock " + lock
+                    + ", but its executor has no lock manager. Set one with OperationExecutorBuilder.locks.");
         }
         Lease acquired = LockSets.acquire(manager, locks);
         held = acquired;
@@ -109,6 +110,7 @@ final class CallLease {
         } catch (LeaseLostException e) {
             return e;
         }
-        throw new IllegalStateException("The lease on " + lost.resource() + " was reported as lost, but is still held.");
+        throw new IllegalStateException(
+                "The lease on " + lost.resource() + " was reported as lost, but is still held.");
     }
 }

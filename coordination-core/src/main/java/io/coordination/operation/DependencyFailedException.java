@@ -13,7 +13,10 @@ public final class DependencyFailedException extends CoordinationException {
 
     DependencyFailedException(List<String> path, OperationOutcome outcome, @Nullable Throwable rootCause) {
         super(
-                "The operation " + path.get(0) + " was skipped: " + DependencyOrder.formatPath(path) + ", and " + path.get(path.size() - 1) + " ended as " + outcome + ". Fix the cause and resubmit both, or depend on its completion with" + " Dependency.onEndOf.",
+                "The operation " + path.get(0) + " was skipped: " + DependencyOrder.formatPath(path) + ", and "
+                        + path.get(path.size() - 1) + " ended as " + outcome
+                        + ". Fix the cause and resubmit both, or depend on its completion with"
+                        + " Dependency.onEndOf.",
                 rootCause);
         this.path = List.copyOf(path);
     }

@@ -64,7 +64,9 @@ final class Lifecycle {
 
     /** Ends a step: settles the operations that the step has dropped, and grants free slots to the next ones. */
     void endStep(Moment now, Effects out) {
-        for (Dropped dropped = turns.registry.dropped.poll(); dropped != null; dropped = turns.registry.dropped.poll()) {
+        for (Dropped dropped = turns.registry.dropped.poll();
+                dropped != null;
+                dropped = turns.registry.dropped.poll()) {
             settle(dropped.turn(), dropped.ending(), now, out);
         }
         for (Turn next = turns.grantNext(); next != null; next = turns.grantNext()) {
@@ -270,7 +272,10 @@ final class Lifecycle {
 
     /** Ends a running operation without waiting for it, because the executor is closed. */
     void forceEnd(Turn turn, Moment now, Effects out) {
-        turn.begun().giveUp(new OperationCancelledException(turn, "the executor was closed while it was running"), now.nanos());
+        turn.begun()
+                .giveUp(
+                        new OperationCancelledException(turn, "the executor was closed while it was running"),
+                        now.nanos());
         end(turn, now, out);
     }
 

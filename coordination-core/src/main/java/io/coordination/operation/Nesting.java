@@ -54,13 +54,15 @@ record Nesting(StepLock steps, OperationSubmitter submission, TurnLending lendin
             return holder == null || holder == outer.root;
         }
         Turn turn = ((Wait.OnTurn) blocker).turn();
-        return turns.findUnmetDependency(call, outer) != turn && (call.key == null || outer.findConcurrentWithKey(call.key) != turn);
+        return turns.findUnmetDependency(call, outer) != turn
+                && (call.key == null || outer.findConcurrentWithKey(call.key) != turn);
     }
 
     private static void requireOuterRunning(OperationCall<?> call, OperationCall<?> outer) {
         OperationRun run = outer.run;
         if (run == null || !run.isBodyRunning() && !run.isUndoing()) {
-            throw new IllegalStateException("The operation " + call.name() + " cannot run within " + outer.id + ", whose body has returned. Start it before the body returns, or submit it to the executor.");
+            throw new IllegalStateException("The operation " + call.name() + " cannot run within " + outer.id
+                    + ", whose body has returned. Start it before the body returns, or submit it to the executor.");
         }
         Throwable cancellation = run.isBodyRunning() ? outer.cancellation() : null;
         if (cancellation != null) {
@@ -72,7 +74,9 @@ record Nesting(StepLock steps, OperationSubmitter submission, TurnLending lendin
                     call.id,
                     Reason.QUEUE_FULL,
                     List.of(),
-                    "The operation " + call.name() + " was refused: " + MAX_COMPENSATIONS + " operations that may need a rollback have already run within " + outer.id + ". Split that operation into smaller ones.");
+                    "The operation " + call.name() + " was refused: " + MAX_COMPENSATIONS
+                            + " operations that may need a rollback have already run within " + outer.id
+                            + ". Split that operation into smaller ones.");
         }
     }
 }

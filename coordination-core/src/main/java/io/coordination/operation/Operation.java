@@ -134,9 +134,12 @@ public final class Operation<T extends @Nullable Object> {
         LinkedHashSet<Dependency> combined = new LinkedHashSet<>(dependencies);
         combined.addAll(added);
         if (combined.size() > MOST_DEPENDENCIES) {
-            throw new IllegalArgumentException("An operation must have at most " + MOST_DEPENDENCIES + " dependencies, but " + name + " has " + combined.size() + ". Let it depend on an intermediate operation that depends on some of them.");
+            throw new IllegalArgumentException("An operation must have at most " + MOST_DEPENDENCIES
+                    + " dependencies, but " + name + " has " + combined.size()
+                    + ". Let it depend on an intermediate operation that depends on some of them.");
         }
-        return new Operation<>(name, body, isAsync, id, key, List.copyOf(combined), rollback, lock, changes, interceptor);
+        return new Operation<>(
+                name, body, isAsync, id, key, List.copyOf(combined), rollback, lock, changes, interceptor);
     }
 
     /** Sets the rollback that runs if the operation fails, is cancelled or times out after it has started. */
@@ -194,7 +197,8 @@ public final class Operation<T extends @Nullable Object> {
     public Operation<T> withOptions(UnaryOperator<OperationOptions> change) {
         Objects.requireNonNull(change.apply(OperationOptions.defaults()), "options");
         UnaryOperator<OperationOptions> previous = changes;
-        UnaryOperator<OperationOptions> combined = previous == null ? change : options -> change.apply(previous.apply(options));
+        UnaryOperator<OperationOptions> combined =
+                previous == null ? change : options -> change.apply(previous.apply(options));
         return new Operation<>(name, body, isAsync, id, key, dependencies, rollback, lock, combined, interceptor);
     }
 
@@ -264,7 +268,8 @@ public final class Operation<T extends @Nullable Object> {
             throw new IllegalArgumentException(description + " must not be blank.");
         }
         if (text.length() > MAX_NAME_LENGTH) {
-            throw new IllegalArgumentException(description + " must have at most " + MAX_NAME_LENGTH + " characters, but \"" + text.substring(0, 32) + "…\" has " + text.length() + ".");
+            throw new IllegalArgumentException(description + " must have at most " + MAX_NAME_LENGTH
+                    + " characters, but \"" + text.substring(0, 32) + "…\" has " + text.length() + ".");
         }
         return text;
     }

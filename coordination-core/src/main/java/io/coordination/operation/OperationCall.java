@@ -258,7 +258,8 @@ final class OperationCall<T extends @Nullable Object> extends Turn
         long deadline = owner.locked(() -> begun().bodyDeadline);
         return deadline == Alarm.NEVER
                 ? Optional.empty()
-                : Optional.of(Duration.ofNanos(Math.max(0, deadline - owner.now().nanos())));
+                : Optional.of(
+                        Duration.ofNanos(Math.max(0, deadline - owner.now().nanos())));
     }
 
     @Override

@@ -12,7 +12,9 @@ public final class OperationDeadlockException extends CoordinationException {
 
     OperationDeadlockException(List<String> path) {
         super(
-                "The operations wait for each other: " + DependencyOrder.formatPath(path) + ". Acquire keys and wait for operations in a consistent order, or do not wait within" + " an operation.",
+                "The operations wait for each other: " + DependencyOrder.formatPath(path)
+                        + ". Acquire keys and wait for operations in a consistent order, or do not wait within"
+                        + " an operation.",
                 null);
         this.path = List.copyOf(path);
     }

@@ -161,8 +161,8 @@ public record OperationOptions(
     static void requireNotNegative(String option, Duration value) {
         Objects.requireNonNull(value, option);
         if (value.isNegative() || value.compareTo(LONGEST) > 0) {
-            throw new IllegalArgumentException(
-                    option + " must not be negative or longer than " + LONGEST.toDays() + " days, but was " + value + ".");
+            throw new IllegalArgumentException(option + " must not be negative or longer than " + LONGEST.toDays()
+                    + " days, but was " + value + ".");
         }
     }
 

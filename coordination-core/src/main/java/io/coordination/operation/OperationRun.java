@@ -99,7 +99,8 @@ final class OperationRun {
      * Records that the body has exited. If it was never {@code reached}, there is nothing to undo. Further calls have
      * no effect.
      */
-    Step bodyExited(int attemptNumber, boolean reached, @Nullable Object returned, @Nullable Throwable thrown, long now) {
+    Step bodyExited(
+            int attemptNumber, boolean reached, @Nullable Object returned, @Nullable Throwable thrown, long now) {
         if (phase != Phase.BODY || attemptNumber != attempt) {
             return new Step.Nothing();
         }

@@ -155,14 +155,19 @@ record OperationSubmitter(
         String executor = rules.executor();
         return switch (refused.reason()) {
             case QUEUE_FULL ->
-                "the queue of " + executor + " is full: " + describeCapacity(rules) + ". Submit it again later, increase the queue capacity, or set when-full to wait.";
+                "the queue of " + executor + " is full: " + describeCapacity(rules)
+                        + ". Submit it again later, increase the queue capacity, or set when-full to wait.";
             case DUPLICATE ->
                 refused.turn().options.whenDuplicate() == WhenDuplicate.JOIN
                         ? "an operation with the same id is running with different arguments." + " Use a different id."
-                        : "an operation with the same id has not finished yet." + " Use a different id, or set whenDuplicate to join or replace the existing" + " operation.";
+                        : "an operation with the same id has not finished yet."
+                                + " Use a different id, or set whenDuplicate to join or replace the existing"
+                                + " operation.";
             case CYCLE -> "it would depend on itself: " + DependencyOrder.formatPath(refused.path()) + ".";
             case UNKNOWN_DEPENDENCY ->
-                "it depends on " + refused.path().get(1) + ", which is unknown. Submit the dependency first, or submit both together with" + " submitAll; ids of finished operations are retained only for a limited time.";
+                "it depends on " + refused.path().get(1)
+                        + ", which is unknown. Submit the dependency first, or submit both together with"
+                        + " submitAll; ids of finished operations are retained only for a limited time.";
             case SHUT_DOWN -> executor + " is shutting down.";
             case EVICTED -> "it was evicted by an operation with a higher priority.";
         };
@@ -170,6 +175,7 @@ record OperationSubmitter(
 
     private static String describeCapacity(TurnRules rules) {
         int reserved = rules.reservedForCritical();
-        return "it holds " + rules.capacity() + " operations" + (reserved == 0 ? "" : ", with " + reserved + " of its places reserved for critical operations");
+        return "it holds " + rules.capacity() + " operations"
+                + (reserved == 0 ? "" : ", with " + reserved + " of its places reserved for critical operations");
     }
 }

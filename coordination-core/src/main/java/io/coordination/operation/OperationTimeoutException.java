@@ -28,12 +28,18 @@ public final class OperationTimeoutException extends CoordinationException {
     }
 
     static OperationTimeoutException queued(String name, String id, Duration waited) {
-        String message = "The operation " + name + " (" + id + ") did not get its turn within " + waited.toMillis() + " ms. Its body never ran. Increase the queue timeout or the concurrency.";
+        String message = "The operation " + name + " (" + id + ") did not get its turn within " + waited.toMillis()
+                + " ms. Its body never ran. Increase the queue timeout or the concurrency.";
         return new OperationTimeoutException(id, message, waited, Phase.QUEUED);
     }
 
     static OperationTimeoutException running(String name, String id, Duration ran, boolean hasRollback) {
-        String message = "The operation " + name + " (" + id + ") did not finish within " + ran.toMillis() + " ms. It was asked to stop" + (hasRollback ? "; its rollback runs after it has returned" : " and has no rollback, so its changes remain") + ". Increase its timeout, or make it respond to interrupts.";
+        String message = "The operation " + name + " (" + id + ") did not finish within " + ran.toMillis()
+                + " ms. It was asked to stop"
+                + (hasRollback
+                        ? "; its rollback runs after it has returned"
+                        : " and has no rollback, so its changes remain")
+                + ". Increase its timeout, or make it respond to interrupts.";
         return new OperationTimeoutException(id, message, ran, Phase.RUNNING);
     }
 

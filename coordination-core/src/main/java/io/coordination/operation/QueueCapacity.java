@@ -58,7 +58,9 @@ record QueueCapacity(OperationRegistry registry, Dependents dependents) {
     }
 
     private OperationRejectedException evicted(Turn victim) {
-        String message = "The operation " + victim + " was evicted from the full queue of " + registry.rules.executor() + " by an operation with a higher priority. Its body never ran." + " Submit it again later, or increase the queue capacity.";
+        String message = "The operation " + victim + " was evicted from the full queue of " + registry.rules.executor()
+                + " by an operation with a higher priority. Its body never ran."
+                + " Submit it again later, or increase the queue capacity.";
         return new OperationRejectedException(victim.id, Reason.EVICTED, List.of(), message);
     }
 

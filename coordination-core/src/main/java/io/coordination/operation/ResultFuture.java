@@ -173,7 +173,7 @@ final class ResultFuture<T extends @Nullable Object> extends CompletableFuture<T
     }
 
     private static UnsupportedOperationException completionNotAllowed() {
-        return new UnsupportedOperationException(
-                "Only the executor can complete the future of an operation." + " Cancel it, or complete a copy() instead.");
+        return new UnsupportedOperationException("Only the executor can complete the future of an operation."
+                + " Cancel it, or complete a copy() instead.");
     }
 }

@@ -54,7 +54,15 @@ final class RollbackStack {
         attempt++;
         last = new Step.Undo(
                 turn,
-                new RollbackContext(turn.id, turn.operation.name(), effectiveReason, compensation.body(), cause, compensation.result(), attempt, null));
+                new RollbackContext(
+                        turn.id,
+                        turn.operation.name(),
+                        effectiveReason,
+                        compensation.body(),
+                        cause,
+                        compensation.result(),
+                        attempt,
+                        null));
         return last;
     }
 

@@ -21,7 +21,9 @@ record Skipped(Turn turn, @Nullable Skipped skippedDependency, String cause, End
      */
     DependencyFailedException exception() {
         List<String> path = new ArrayList<>();
-        for (Skipped current = this; current != null && path.size() < MAX_PATH_LENGTH; current = current.skippedDependency) {
+        for (Skipped current = this;
+                current != null && path.size() < MAX_PATH_LENGTH;
+                current = current.skippedDependency) {
             path.add(current.turn.id);
         }
         path.add(cause);

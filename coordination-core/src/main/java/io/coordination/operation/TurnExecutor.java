@@ -253,7 +253,9 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
         OperationCall<?> closing = threads.current();
         steps.awaitAtMost(
                 defaultOptions.cancelGrace().toNanos(),
-                () -> running().stream().allMatch(turn -> closing != null && turn.outermostOperation() == closing.outermostOperation()));
+                () -> running().stream()
+                        .allMatch(
+                                turn -> closing != null && turn.outermostOperation() == closing.outermostOperation()));
         steps.step((now, after) -> {
             running().forEach(turn -> giveUp((OperationCall<?>) turn, now, after));
             return name;
@@ -266,7 +268,8 @@ final class TurnExecutor implements AtomicOperationExecutor, OperationCall.Owner
 
     private void giveUp(OperationCall<?> call, Moment now, AfterStep after) {
         log.warn(
-                "The operation {} ({}) is still running on {} while {} is being closed." + " Any further work that it does will not be rolled back.",
+                "The operation {} ({}) is still running on {} while {} is being closed."
+                        + " Any further work that it does will not be rolled back.",
                 call.id,
                 call.name(),
                 call.thread,

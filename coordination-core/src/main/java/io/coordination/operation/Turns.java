@@ -113,7 +113,8 @@ final class Turns {
     }
 
     static Ending replaced(Turn turn, long now) {
-        Throwable cause = new OperationCancelledException(turn, "it was replaced by another operation with the same id");
+        Throwable cause =
+                new OperationCancelledException(turn, "it was replaced by another operation with the same id");
         return new Ending(OperationOutcome.CANCELLED, cause, now);
     }
 
@@ -173,7 +174,8 @@ final class Turns {
     }
 
     boolean hasSlotFor(Turn turn) {
-        return slots < rules.concurrency() && (turn.priority == Priority.CRITICAL || nonCriticalSlots < rules.nonCriticalSlots());
+        return slots < rules.concurrency()
+                && (turn.priority == Priority.CRITICAL || nonCriticalSlots < rules.nonCriticalSlots());
     }
 
     /** Starts a queued operation in the turn of {@code lender}, which waits for it. */
@@ -385,7 +387,8 @@ final class Turns {
                 .count();
         int critical = queue.size(Priority.CRITICAL);
         boolean allSlotsHeld = held >= rules.concurrency();
-        return allSlotsHeld && critical > 0 || (allSlotsHeld || heldNonCritical >= rules.nonCriticalSlots()) && registry.queued > critical;
+        return allSlotsHeld && critical > 0
+                || (allSlotsHeld || heldNonCritical >= rules.nonCriticalSlots()) && registry.queued > critical;
     }
 
     int slotsTaken() {

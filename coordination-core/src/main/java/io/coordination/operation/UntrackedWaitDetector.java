@@ -84,7 +84,12 @@ final class UntrackedWaitDetector {
 
     private void warn(OperationCall<?> awaited) {
         log.warn(
-                "The operation {} ({}) seems to wait for {} ({}), which it has submitted and which has" + " not had its turn yet. This kind of wait does not lend the turn: if the submitted" + " operation needs the turn of the waiting one, both wait until the waiting one times" + " out. Wait for each operation with await(), get() or join() on its handle or its" + " result(), not on a stage derived from them, or run it with" + " OperationContext.execute(...).",
+                "The operation {} ({}) seems to wait for {} ({}), which it has submitted and which has"
+                        + " not had its turn yet. This kind of wait does not lend the turn: if the submitted"
+                        + " operation needs the turn of the waiting one, both wait until the waiting one times"
+                        + " out. Wait for each operation with await(), get() or join() on its handle or its"
+                        + " result(), not on a stage derived from them, or run it with"
+                        + " OperationContext.execute(...).",
                 call.id,
                 call.name(),
                 awaited.id,

@@ -86,7 +86,9 @@ final class UserCode {
         OperationInterceptor interceptor = interceptor();
         OperationInterceptor.Result substitute = interceptor == null ? null : interceptor.beforeBody();
         if (substitute != null) {
-            return call.operation.isAsync() ? CompletableFuture.completedFuture(substitute.value()) : substitute.value();
+            return call.operation.isAsync()
+                    ? CompletableFuture.completedFuture(substitute.value())
+                    : substitute.value();
         }
         hasStarted = true;
         Object result = call.operation.run(call);
@@ -113,7 +115,9 @@ final class UserCode {
     /** Runs a rollback, shielded from the interrupt that ended the body. */
     void runRollback(OperationCall<?> target, Rollback userRollback, RollbackContext context) {
         OperationInterceptor interceptor = target.interceptor;
-        Rollback rollback = interceptor == null ? userRollback : actualContext -> intercept(interceptor, userRollback, actualContext);
+        Rollback rollback = interceptor == null
+                ? userRollback
+                : actualContext -> intercept(interceptor, userRollback, actualContext);
         InterruptibleThread shield = interruptible();
         shield.shield();
         RunningBody runningBody = new RunningBody();

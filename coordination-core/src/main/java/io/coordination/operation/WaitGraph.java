@@ -77,7 +77,9 @@ final class WaitGraph {
     private List<String> path() {
         List<String> path = new ArrayList<>();
         path.add(blocked.id);
-        for (Turn current = predecessors.get(blocked); current != null && current != blocked; current = predecessors.get(current)) {
+        for (Turn current = predecessors.get(blocked);
+                current != null && current != blocked;
+                current = predecessors.get(current)) {
             path.add(current.id);
         }
         path.add(blocked.id);

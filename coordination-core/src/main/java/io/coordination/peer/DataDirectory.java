@@ -122,7 +122,9 @@ public final class DataDirectory implements TokenCeiling, AutoCloseable {
             throw unusable("it cannot be locked: " + failure, failure);
         }
         throw new DataDirectoryException(
-                "The data directory " + directory + " is in use by another process of " + node + ". Stop that process, or give this instance its own coordination.node-id and data" + " directory.",
+                "The data directory " + directory + " is in use by another process of " + node
+                        + ". Stop that process, or give this instance its own coordination.node-id and data"
+                        + " directory.",
                 null);
     }
 
@@ -147,13 +149,16 @@ public final class DataDirectory implements TokenCeiling, AutoCloseable {
             }
             if (lines.size() == 2) {
                 throw new DataDirectoryException(
-                        "The data directory " + directory + " belongs to " + lines.get(0) + ", but this instance is " + node + ". Each instance needs its own directory.",
+                        "The data directory " + directory + " belongs to " + lines.get(0) + ", but this instance is "
+                                + node + ". Each instance needs its own directory.",
                         null);
             }
             throw new NumberFormatException(lines.size() + " lines");
         } catch (IOException | NumberFormatException failure) {
             throw unusable(
-                    file + " does not contain the expected data. If it is damaged, stop the instance for the" + " duration of the longest grant and delete the file; tokens then rely on the wall" + " clock for one start",
+                    file + " does not contain the expected data. If it is damaged, stop the instance for the"
+                            + " duration of the longest grant and delete the file; tokens then rely on the wall"
+                            + " clock for one start",
                     failure);
         }
     }
@@ -187,7 +192,8 @@ public final class DataDirectory implements TokenCeiling, AutoCloseable {
 
     private DataDirectoryException unusable(String reason, Exception cause) {
         return new DataDirectoryException(
-                "The data directory " + directory + " cannot be used: " + reason + ". Check its permissions and free space, or remove coordination.peers.data-directory.",
+                "The data directory " + directory + " cannot be used: " + reason
+                        + ". Check its permissions and free space, or remove coordination.peers.data-directory.",
                 cause);
     }
 }

@@ -144,7 +144,8 @@ final class MessageWriter extends WireWriter {
 
     private void base(long base, long reference) {
         if (base < 0 || base > MAX_BASE) {
-            throw new IllegalArgumentException("The base " + base + " is out of range for a token, and cannot be sent.");
+            throw new IllegalArgumentException(
+                    "The base " + base + " is out of range for a token, and cannot be sent.");
         }
         near(base, reference);
     }
@@ -171,7 +172,8 @@ final class MessageWriter extends WireWriter {
     /** Writes a ticket of the sender itself. No process makes requests on behalf of another. */
     private void ownTicket(Ticket ticket, Moment stamp) {
         if (!ticket.owner().equals(from)) {
-            throw new IllegalArgumentException(from + " must not send a request with a ticket of " + ticket.owner() + ".");
+            throw new IllegalArgumentException(
+                    from + " must not send a request with a ticket of " + ticket.owner() + ".");
         }
         near(ticket.micros(), stamp.micros());
     }
@@ -200,11 +202,14 @@ final class MessageWriter extends WireWriter {
      * replaced.
      */
     private static String sanitize(String reason) {
-        String truncated =
-                reason.length() <= MAX_REASON_LENGTH ? reason : reason.substring(0, MAX_REASON_LENGTH - ELLIPSIS.length()) + ELLIPSIS;
+        String truncated = reason.length() <= MAX_REASON_LENGTH
+                ? reason
+                : reason.substring(0, MAX_REASON_LENGTH - ELLIPSIS.length()) + ELLIPSIS;
         StringBuilder result = new StringBuilder(truncated.length());
-        truncated.codePoints()
-                .forEach(point -> result.appendCodePoint(Character.getType(point) == Character.SURROGATE ? '?' : point));
+        truncated
+                .codePoints()
+                .forEach(
+                        point -> result.appendCodePoint(Character.getType(point) == Character.SURROGATE ? '?' : point));
         return result.toString();
     }
 }

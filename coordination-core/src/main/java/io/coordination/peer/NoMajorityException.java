@@ -22,13 +22,20 @@ public final class NoMajorityException extends CoordinationException {
      * @param refusals the reasons given by the voters that reject this process, by voter
      */
     static NoMajorityException tooFew(
-            Resource resource, List<String> answered, List<String> unresponsive, int quorum, Map<String, String> refusals) {
+            Resource resource,
+            List<String> answered,
+            List<String> unresponsive,
+            int quorum,
+            Map<String, String> refusals) {
         String message = answered.size() + " of " + (answered.size() + unresponsive.size()) + " voters answered for "
                 + resource + " and " + quorum + " are needed.";
-        List<String> unreachable =
-                unresponsive.stream().filter(voter -> !refusals.containsKey(voter)).toList();
+        List<String> unreachable = unresponsive.stream()
+                .filter(voter -> !refusals.containsKey(voter))
+                .toList();
         if (!unreachable.isEmpty()) {
-            message += " No response from: " + unreachable + ". Check that they are running and reachable; the io.coordination.channel log shows the" + " state of the links.";
+            message += " No response from: " + unreachable
+                    + ". Check that they are running and reachable; the io.coordination.channel log shows the"
+                    + " state of the links.";
         }
         return new NoMajorityException(refusals.entrySet().stream()
                 .filter(refusal -> unresponsive.contains(refusal.getKey()))

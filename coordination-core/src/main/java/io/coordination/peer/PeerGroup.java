@@ -25,7 +25,8 @@ public record PeerGroup(
     public PeerGroup {
         voters = List.copyOf(new TreeSet<>(Objects.requireNonNull(voters, "voters")));
         if (voters.isEmpty() || voters.size() > MAX_VOTERS) {
-            throw new IllegalArgumentException("There must be 1 to " + MAX_VOTERS + " voters, but there were " + voters.size() + ". List 3 or 5 instances in coordination.peers.members; others can be workers.");
+            throw new IllegalArgumentException("There must be 1 to " + MAX_VOTERS + " voters, but there were "
+                    + voters.size() + ". List 3 or 5 instances in coordination.peers.members; others can be workers.");
         }
         requireValidDuration("longestGrant", longestGrant);
         requireValidDuration("maxClockDifference", maxClockDifference);
@@ -68,8 +69,8 @@ public record PeerGroup(
 
     private static void requireValidDuration(String name, Duration value) {
         if (Objects.requireNonNull(value, name).isNegative() || value.isZero() || value.compareTo(MAX_DURATION) > 0) {
-            throw new IllegalArgumentException(
-                    name + " must be positive and at most " + MAX_DURATION.toHours() + " hours, but was " + value + ".");
+            throw new IllegalArgumentException(name + " must be positive and at most " + MAX_DURATION.toHours()
+                    + " hours, but was " + value + ".");
         }
     }
 }

@@ -250,7 +250,8 @@ public final class PeerLeaseStore implements LeaseStore, WakeUps, AutoCloseable 
                 step(now -> {
                     if (node.ceilingFailed(String.valueOf(failure.getMessage()), now)) {
                         log.warn(
-                                "The token ceiling cannot be stored: this voter grants no token above" + " the previous ceiling.",
+                                "The token ceiling cannot be stored: this voter grants no token above"
+                                        + " the previous ceiling.",
                                 failure);
                     }
                 });

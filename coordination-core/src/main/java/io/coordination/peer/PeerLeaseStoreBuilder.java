@@ -120,7 +120,9 @@ public final class PeerLeaseStoreBuilder {
     public static void requireFresh(PeerGroup group, boolean fresh) {
         if (fresh && group.workersMayAsk()) {
             throw new IllegalArgumentException(
-                    "A fresh start is not possible if workers may request leases: a worker could still" + " hold an earlier lease. Set coordination.peers.workers=false, or" + " coordination.peers.fresh=false.");
+                    "A fresh start is not possible if workers may request leases: a worker could still"
+                            + " hold an earlier lease. Set coordination.peers.workers=false, or"
+                            + " coordination.peers.fresh=false.");
         }
     }
 
@@ -153,7 +155,11 @@ public final class PeerLeaseStoreBuilder {
         TreeSet<String> removed = new TreeSet<>(previous);
         removed.removeAll(group.voters());
         if (added.size() + removed.size() > 1) {
-            throw new IllegalArgumentException("The voters must change one at a time, but the change from " + new TreeSet<>(previous) + " to " + group.voters() + " adds " + added.size() + " " + added + " and removes " + removed.size() + " " + removed + ". Roll out one change after another, each to all instances; or stop all instances for " + group.longestGrant() + " and leave coordination.peers.previous-members empty.");
+            throw new IllegalArgumentException("The voters must change one at a time, but the change from "
+                    + new TreeSet<>(previous) + " to " + group.voters() + " adds " + added.size() + " " + added
+                    + " and removes " + removed.size() + " " + removed
+                    + ". Roll out one change after another, each to all instances; or stop all instances for "
+                    + group.longestGrant() + " and leave coordination.peers.previous-members empty.");
         }
     }
 }

@@ -111,7 +111,8 @@ final class PeerNode {
         }
         // The majorities of two different groups need not overlap
         if (envelope.fingerprint() != fingerprint) {
-            String reason = member.node() + " is configured with a different group: " + member.group().inWords() + ". Give all instances the same coordination.peers settings.";
+            String reason = member.node() + " is configured with a different group: "
+                    + member.group().inWords() + ". Give all instances the same coordination.peers settings.";
             member.out().answer(from, new Refused(reason));
             return;
         }
@@ -218,12 +219,15 @@ final class PeerNode {
 
     private @Nullable String requestBlockReason() {
         if (successor != null) {
-            return "a newer process of " + member.node() + " was detected, with incarnation " + successor.incarnation() + "; this process has " + member.self().incarnation() + ". Stop one of them, or give them different values for coordination.node-id.";
+            return "a newer process of " + member.node() + " was detected, with incarnation " + successor.incarnation()
+                    + "; this process has " + member.self().incarnation()
+                    + ". Stop one of them, or give them different values for coordination.node-id.";
         }
         // A cold start relies on processes making no requests while their own voter is still recovering
         return isRecovered()
                 ? null
-                : "it has just started. It can acquire locks once it has read the state of the other" + " voters, or has waited until all its earlier votes have expired.";
+                : "it has just started. It can acquire locks once it has read the state of the other"
+                        + " voters, or has waited until all its earlier votes have expired.";
     }
 
     private void learn(ProcessId process, Moment now) {

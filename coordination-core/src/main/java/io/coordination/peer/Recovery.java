@@ -123,8 +123,8 @@ final class Recovery {
      */
     boolean isSuperseded(String node, VoterResponse response) {
         return responses.values().stream()
-                .anyMatch(
-                        other -> other.standing.incarnations().getOrDefault(node, Long.MIN_VALUE) > response.incarnation);
+                .anyMatch(other ->
+                        other.standing.incarnations().getOrDefault(node, Long.MIN_VALUE) > response.incarnation);
     }
 
     /**

@@ -25,7 +25,8 @@ final class Replies {
 
     void toAcquire(Consumer<? super AcquireAnswer> answer, Moment now) {
         if (acquire != null) {
-            answer(new AcquireAnswer.Unknown(new TimeoutException("the request was repeated before the voters had responded")));
+            answer(new AcquireAnswer.Unknown(
+                    new TimeoutException("the request was repeated before the voters had responded")));
         }
         acquire = answer;
         calledAt = now.nanos();
@@ -33,7 +34,8 @@ final class Replies {
 
     void toRenew(Consumer<? super RenewAnswer> answer, Moment now) {
         if (renew != null) {
-            renewed(new RenewAnswer.Unknown(new TimeoutException("the request was repeated before the voters had responded")));
+            renewed(new RenewAnswer.Unknown(
+                    new TimeoutException("the request was repeated before the voters had responded")));
         }
         renew = answer;
         calledAt = now.nanos();
@@ -41,7 +43,8 @@ final class Replies {
 
     void released() {
         if (acquire != null) {
-            answer(new AcquireAnswer.Unknown(new TimeoutException("the lease was released before the voters had responded")));
+            answer(new AcquireAnswer.Unknown(
+                    new TimeoutException("the lease was released before the voters had responded")));
         }
         renewed(new RenewAnswer.NotHeld());
     }
@@ -107,7 +110,8 @@ final class Replies {
             renewed(new RenewAnswer.Renewed(from, othersWait()));
         } else if (now.nanos() - calledAt
                 >= PeerTimes.MAX_BACKOFF_FACTOR * claim.times().retry()) {
-            renewed(new RenewAnswer.Unknown(noMajority(vote -> vote.echo != null && vote.echo.nanos() >= renewalStamp)));
+            renewed(new RenewAnswer.Unknown(
+                    noMajority(vote -> vote.echo != null && vote.echo.nanos() >= renewalStamp)));
         }
     }
 

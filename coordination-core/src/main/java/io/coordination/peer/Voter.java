@@ -93,11 +93,13 @@ final class Voter {
             return "the request carries a ticket of " + request.ticket().owner() + ". Please report this as a bug.";
         }
         if (request.lease().toNanos() > member.times().longestGrant()) {
-            return "the requested lease of " + request.lease() + " exceeds the maximum of " + member.group().longestGrant() + ". Set the same coordination.peers.grant on all instances.";
+            return "the requested lease of " + request.lease() + " exceeds the maximum of "
+                    + member.group().longestGrant() + ". Set the same coordination.peers.grant on all instances.";
         }
         return member.group().workersMayAsk() || member.group().isVoter(from.nodeId())
                 ? null
-                : from.nodeId() + " is not a voter, and workers may not request locks." + " Set coordination.peers.workers=true on all instances, or make it a voter.";
+                : from.nodeId() + " is not a voter, and workers may not request locks."
+                        + " Set coordination.peers.workers=true on all instances, or make it a voter.";
     }
 
     /** Serves or refuses the requests that were waiting for the ceiling to be stored. */
@@ -149,7 +151,14 @@ final class Voter {
             List<KnownLease> partLeases = parts.get(part);
             answers.send(
                     from,
-                    new State(read.attempt(), standing, isRecovering, recovery.coldVector(), part, parts.size(), partLeases));
+                    new State(
+                            read.attempt(),
+                            standing,
+                            isRecovering,
+                            recovery.coldVector(),
+                            part,
+                            parts.size(),
+                            partLeases));
         }
     }
 

@@ -67,7 +67,13 @@ final class VoterRecord {
             if (lease == null) {
                 // The holder restores its lease at a voter that missed the grant
                 queue.remove(known);
-                grant(from, request.ticket(), request.stamp(), request.base(), request.lease().toNanos(), now);
+                grant(
+                        from,
+                        request.ticket(),
+                        request.stamp(),
+                        request.base(),
+                        request.lease().toNanos(),
+                        now);
             }
             return;
         }
@@ -289,7 +295,8 @@ final class VoterRecord {
         VoterLease current = lease;
         boolean isHead = !queue.isEmpty() && queue.get(0).owner.equals(requester);
         if (isHead && current != null && current.owner() != null) {
-            answers.send(current.owner(), new Wanted(resource, current.echo(), answers.standing(floor), request.ticket()));
+            answers.send(
+                    current.owner(), new Wanted(resource, current.echo(), answers.standing(floor), request.ticket()));
         }
     }
 
@@ -310,7 +317,13 @@ final class VoterRecord {
                 answers.send(from, new Stale(resource, request.stamp(), answers.standing(floor)));
             } else {
                 long base = keepsBase(current, request) ? current.base() : request.base();
-                grant(from, request.ticket(), request.stamp(), base, request.lease().toNanos(), now);
+                grant(
+                        from,
+                        request.ticket(),
+                        request.stamp(),
+                        base,
+                        request.lease().toNanos(),
+                        now);
                 notifyHeadIfStale();
             }
         }
@@ -327,7 +340,8 @@ final class VoterRecord {
         QueueEntry entry = new QueueEntry(
                 from,
                 request,
-                now.nanos() + 3 * answers.member.times().keepAlive(request.lease().toNanos()));
+                now.nanos()
+                        + 3 * answers.member.times().keepAlive(request.lease().toNanos()));
         if (known != null) {
             queue.remove(known);
             entry.reservedOnce = known.reservedOnce && known.base == request.base();
@@ -347,7 +361,8 @@ final class VoterRecord {
         long free = current != null ? current.until() : unreserved;
         Duration remaining = Duration.ofNanos(Math.max(0, free - now.nanos()));
         ProcessId owner = current == null ? null : current.owner();
-        answers.send(from, new Queued(resource, request.stamp(), answers.standing(floor), remaining, owner, behindEarlier));
+        answers.send(
+                from, new Queued(resource, request.stamp(), answers.standing(floor), remaining, owner, behindEarlier));
         notifyOwner(from, request);
     }
 

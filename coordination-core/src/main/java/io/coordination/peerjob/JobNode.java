@@ -196,8 +196,14 @@ final class JobNode {
         if (call.deadline <= now && !call.proposal.result.isDone()) {
             call.proposal.fail(
                     canLock.getAsBoolean()
-                            ? voters.quorum() + " of the voters " + voters.all() + " must answer for the job \"" + call.proposal.name + "\", but did not within " + TIMEOUT.toSeconds() + " s. Reachable: " + voters.reachable() + ". Check that the other voters are running." + " A voter that has just started responds once it has copied their jobs."
-                            : "This instance cannot use jobs until it can acquire locks." + " After startup, wait for the other voters, or for" + " coordination.peers.grant to elapse.");
+                            ? voters.quorum() + " of the voters " + voters.all() + " must answer for the job \""
+                                    + call.proposal.name + "\", but did not within " + TIMEOUT.toSeconds()
+                                    + " s. Reachable: " + voters.reachable()
+                                    + ". Check that the other voters are running."
+                                    + " A voter that has just started responds once it has copied their jobs."
+                            : "This instance cannot use jobs until it can acquire locks."
+                                    + " After startup, wait for the other voters, or for"
+                                    + " coordination.peers.grant to elapse.");
         }
         return call.proposal.result.isDone();
     }

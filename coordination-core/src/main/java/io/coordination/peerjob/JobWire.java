@@ -45,7 +45,8 @@ final class JobWire {
         WireWriter out = begin(bundle);
         for (JobMessage message : bundle.messages()) {
             int size = message.jobs().stream().mapToInt(JobWire::maximumSize).sum();
-            if (out.length() + size > BODY_CAPACITY && out.length() > begin(bundle).length()) {
+            if (out.length() + size > BODY_CAPACITY
+                    && out.length() > begin(bundle).length()) {
                 bodies.add(out.body());
                 out = begin(bundle);
             }

@@ -156,7 +156,9 @@ public final class PeerJobStore implements JobStore {
     public @Nullable String warning() {
         Voters snapshot = voters;
         return snapshot.dependsOnOutdated()
-                ? "The voters " + snapshot.outdated() + " keep no jobs, and the remaining voters are not a majority." + " A tick may run twice, and the history may be lost." + " Update all voters, and keep a minimumHold until then."
+                ? "The voters " + snapshot.outdated() + " keep no jobs, and the remaining voters are not a majority."
+                        + " A tick may run twice, and the history may be lost."
+                        + " Update all voters, and keep a minimumHold until then."
                 : null;
     }
 
@@ -187,7 +189,9 @@ public final class PeerJobStore implements JobStore {
         voters = snapshot;
         stepper.act(now -> {
             node.updateVoters(snapshot);
-            if (node.isInUse() && change.linked() != null && snapshot.reachable().contains(voter)) {
+            if (node.isInUse()
+                    && change.linked() != null
+                    && snapshot.reachable().contains(voter)) {
                 // A voter without its own jobs starts copying when it receives the first body, even an empty one
                 outgoingTo(voter);
             }

@@ -72,7 +72,9 @@ final class Proposal {
      */
     boolean onResponse(ProcessId from, JobMessage response, int needed, Predicate<ProcessId> isReplaced, Moment now) {
         if (response.kind() == Kind.FULL) {
-            fail("A voter keeps " + Replica.MAXIMUM_JOBS + " jobs, and has refused the job \"" + name + "\". Job names must not change often. To discard removed jobs, stop all voters at the same" + " time.");
+            fail("A voter keeps " + Replica.MAXIMUM_JOBS + " jobs, and has refused the job \"" + name
+                    + "\". Job names must not change often. To discard removed jobs, stop all voters at the same"
+                    + " time.");
         } else if (response.kind() == Kind.NO) {
             isContested = true;
         } else {
@@ -139,7 +141,8 @@ final class Proposal {
                 && writes.size() == StoredJob.MAXIMUM_WRITES
                 && writes.get(writes.size() - 1) > triedBallots.get(0);
         if (!isWritten && mayBeForgotten) {
-            fail("The job \"" + name + "\" has changed too often to determine whether a change was written. Read it again.");
+            fail("The job \"" + name
+                    + "\" has changed too often to determine whether a change was written. Read it again.");
         } else {
             result.complete(new Result(chosen, isWritten));
         }

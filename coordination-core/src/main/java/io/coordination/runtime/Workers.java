@@ -33,7 +33,12 @@ public final class Workers {
      */
     public static ExecutorService atMost(int threads, int queueCapacity, String name) {
         ThreadPoolExecutor executor = new ThreadPoolExecutor(
-                threads, threads, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(queueCapacity), numbered(name));
+                threads,
+                threads,
+                IDLE_SECONDS,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(queueCapacity),
+                numbered(name));
         executor.allowCoreThreadTimeOut(true);
         return executor;
     }

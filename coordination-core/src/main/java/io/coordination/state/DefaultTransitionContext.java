@@ -5,11 +5,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** @param rollbacks collects the rollbacks that actions register */
-record DefaultTransitionContext<S, E>(String key, S from, S to, @Nullable E event, Consumer<Work<S, E>> rollbacks)
+record DefaultTransitionContext<S, E>(
+        String key, S from, S to, @Nullable E event, Consumer<Work<S, E>> rollbacks)
         implements TransitionContext<S, E> {
 
     /** Creates a context that does not accept rollbacks. */
-    static <S, E> DefaultTransitionContext<S, E> withoutRollback(String key, S from, S to, @Nullable E event, String reason) {
+    static <S, E> DefaultTransitionContext<S, E> withoutRollback(
+            String key, S from, S to, @Nullable E event, String reason) {
         return new DefaultTransitionContext<>(key, from, to, event, rollback -> {
             throw new IllegalStateException(reason);
         });

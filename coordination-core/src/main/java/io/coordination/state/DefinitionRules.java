@@ -30,13 +30,15 @@ final class DefinitionRules {
         }
         declared.forEach((state, transitions) -> {
             if (ends.contains(state) && !transitions.isEmpty()) {
-                problems.add(state + " is an end state, but " + transitions.size() + " transitions begin there. Remove them, or do not declare it as an end state.");
+                problems.add(state + " is an end state, but " + transitions.size()
+                        + " transitions begin there. Remove them, or do not declare it as an end state.");
             }
         });
         Set<S> reachable = initial == null ? all.keySet() : reachable(initial, all);
         all.forEach((state, transitions) -> {
             if (isNeverLeft(transitions) && !ends.isEmpty() && !ends.contains(state)) {
-                problems.add(state + " is never left, and is not one of the end states " + ends + ". Declare it as an end state, or add a transition from it.");
+                problems.add(state + " is never left, and is not one of the end states " + ends
+                        + ". Declare it as an end state, or add a transition from it.");
             }
             addShadowed(state, transitions, problems);
         });
@@ -63,7 +65,9 @@ final class DefinitionRules {
                             && Objects.equals(earlier.event(), later.event())
                             && (later.event() != null || earlier.to().equals(later.to())))
                     .findFirst()
-                    .ifPresent(earlier -> problems.add("from " + state + ", the transition to " + later.to() + " is never taken, because the transition to " + earlier.to() + " has the same trigger, is declared earlier, and has no conditions."));
+                    .ifPresent(earlier -> problems.add("from " + state + ", the transition to " + later.to()
+                            + " is never taken, because the transition to " + earlier.to()
+                            + " has the same trigger, is declared earlier, and has no conditions."));
         }
     }
 

@@ -75,7 +75,8 @@ final class SharedState<S, E> {
         SharedStateStore nonTransactionalStore = store.outsideOfTransactions();
         this.marker = nonTransactionalStore == store || !definition.hasRecoveries()
                 ? null
-                : new SharedState<>(shouldReport, nonTransactionalStore, definition, machine + MARKER_SUFFIX, key, lease);
+                : new SharedState<>(
+                        shouldReport, nonTransactionalStore, definition, machine + MARKER_SUFFIX, key, lease);
     }
 
     String name() {
@@ -143,7 +144,9 @@ final class SharedState<S, E> {
         }
         if (!stored.definition().equals(definition.digest()) && shouldReport.test(stored.definition())) {
             log.warn(
-                    "{} was last changed by an instance with another definition." + " This is expected during an update; otherwise, incompatible instances are running" + " together.",
+                    "{} was last changed by an instance with another definition."
+                            + " This is expected during an update; otherwise, incompatible instances are running"
+                            + " together.",
                     name());
         }
         return stored;
@@ -158,7 +161,10 @@ final class SharedState<S, E> {
     private S state() {
         S state = names.find(known.state(), known.transition());
         if (state == null) {
-            throw new SharedStateException("The state of " + name() + " is " + LogText.of(known.state()) + ", and its definition has " + definition.states() + ". Give all instances the same definition, and keep an obsolete state in it until no" + " entity is in that state.");
+            throw new SharedStateException("The state of " + name() + " is " + LogText.of(known.state())
+                    + ", and its definition has " + definition.states()
+                    + ". Give all instances the same definition, and keep an obsolete state in it until no"
+                    + " entity is in that state.");
         }
         return state;
     }
@@ -191,7 +197,8 @@ final class SharedState<S, E> {
         }
         S to = transition.to();
         StoredState next = with(new Pending(names.label(to), recovery.after()), names.id(nonce(), to));
-        WriteOutcome beginOutcome = marker != null && store.isInTransaction() ? beginWithMarker(marker, next) : write(next);
+        WriteOutcome beginOutcome =
+                marker != null && store.isInTransaction() ? beginWithMarker(marker, next) : write(next);
         // Even if the write succeeded, no action has run yet.
         return beginOutcome.status() == TransitionStatus.UNKNOWN
                 ? new WriteOutcome(TransitionStatus.REJECTED, beginOutcome.cause())
@@ -258,7 +265,8 @@ final class SharedState<S, E> {
         S from = state();
         S to = names.find(pending.to(), known.stamp());
         Transition<S, E> transition = definition.from(from).stream()
-                .filter(candidate -> candidate.recovery() != null && candidate.to().equals(to))
+                .filter(candidate ->
+                        candidate.recovery() != null && candidate.to().equals(to))
                 .findFirst()
                 .orElse(null);
         Recovery<S, E> recovery = transition == null ? null : transition.recovery();
@@ -268,7 +276,8 @@ final class SharedState<S, E> {
             return;
         }
         log.warn(
-                "{} was changing to {}, but the instance stopped or its transaction was rolled back." + " It stays {}. {}",
+                "{} was changing to {}, but the instance stopped or its transaction was rolled back."
+                        + " It stays {}. {}",
                 name(),
                 pending.to(),
                 from,
@@ -278,7 +287,11 @@ final class SharedState<S, E> {
         if (transition != null && recovery != null) {
             recovery.work()
                     .run(DefaultTransitionContext.withoutRollback(
-                            key, from, transition.to(), transition.event(), "A recovery action must not register a rollback."));
+                            key,
+                            from,
+                            transition.to(),
+                            transition.event(),
+                            "A recovery action must not register a rollback."));
         }
         clearPending();
     }
@@ -373,7 +386,8 @@ final class SharedState<S, E> {
         }
         return stored != null && stored.version() > next.version()
                 ? new WriteOutcome(
-                        TransitionStatus.UNKNOWN, new SharedStateException("Other instances have changed " + name() + " in the meantime."))
+                        TransitionStatus.UNKNOWN,
+                        new SharedStateException("Other instances have changed " + name() + " in the meantime."))
                 : WriteOutcome.CONFLICT;
     }
 

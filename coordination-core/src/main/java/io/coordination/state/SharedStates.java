@@ -61,7 +61,8 @@ public final class SharedStates {
         if (!problems.isEmpty()) {
             throw new InvalidDefinitionException(definition.name(), problems);
         }
-        SharedState<S, E> shared = new SharedState<>(this::shouldReport, store, definition, definition.name(), key, lease);
+        SharedState<S, E> shared =
+                new SharedState<>(this::shouldReport, store, definition, definition.name(), key, lease);
         return new StateMachine<>(shared.name(), definition, managers.settings, shared.load(), shared);
     }
 

@@ -96,8 +96,8 @@ public final class StateDefinition<S, E> {
         StringBuilder text = new StringBuilder("stateDiagram-v2\n");
         ids.forEach((state, id) -> text.append("    " + id + " : " + sanitize(formatter.apply(state)) + "\n"));
         text.append("    [*] --> " + ids.get(initial) + "\n");
-        transitions.forEach((from, outgoingTransitions) -> outgoingTransitions.forEach(outgoing ->
-                text.append("    " + ids.get(from) + " --> " + ids.get(outgoing.to()) + label(outgoing, formatter) + "\n")));
+        transitions.forEach((from, outgoingTransitions) -> outgoingTransitions.forEach(outgoing -> text.append(
+                "    " + ids.get(from) + " --> " + ids.get(outgoing.to()) + label(outgoing, formatter) + "\n")));
         ends.forEach(end -> text.append("    " + ids.get(end) + " --> [*]\n"));
         return text.toString();
     }

@@ -28,7 +28,8 @@ final class StateLog implements StateObserver {
     @Override
     public void notUndone(AtomicStateManager<?, ?> manager, TransitionRecord<?> transition, Throwable failure) {
         log.error(
-                "{}: the actions of the transition from {} to {} could not be undone, so undo them by" + " hand. The state is still {}.",
+                "{}: the actions of the transition from {} to {} could not be undone, so undo them by"
+                        + " hand. The state is still {}.",
                 manager.name(),
                 transition.from(),
                 transition.to(),
@@ -38,6 +39,9 @@ final class StateLog implements StateObserver {
 
     @Override
     public void listenerFailed(AtomicStateManager<?, ?> manager, Throwable failure) {
-        log.error("{}: a listener failed. The state change stands, and the other listeners are still notified.", manager.name(), failure);
+        log.error(
+                "{}: a listener failed. The state change stands, and the other listeners are still notified.",
+                manager.name(),
+                failure);
     }
 }

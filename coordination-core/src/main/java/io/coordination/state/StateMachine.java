@@ -205,7 +205,8 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
 
     private void defer(TransitionRequest<S, E> request) {
         if (isEvaluatingGuards) {
-            throw new IllegalStateException("A guard of " + name + " requested " + request + ". Guards must not change anything: make the request in an action.");
+            throw new IllegalStateException("A guard of " + name + " requested " + request
+                    + ". Guards must not change anything: make the request in an action.");
         }
         deferred = deferred == null ? new ArrayDeque<>() : deferred;
         deferred.add(request);
@@ -231,7 +232,9 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
     }
 
     private void breakCycle(Deque<TransitionRequest<S, E>> remaining) {
-        Throwable cycle = new IllegalStateException("In " + name + ", " + MAX_CHAINED_TRANSITIONS + " transitions have followed from one request, each requested by the previous transition." + " The next would be " + remaining.element() + ". This is treated as a cycle and stopped.");
+        Throwable cycle = new IllegalStateException("In " + name + ", " + MAX_CHAINED_TRANSITIONS
+                + " transitions have followed from one request, each requested by the previous transition."
+                + " The next would be " + remaining.element() + ". This is treated as a cycle and stopped.");
         // The callback of a rejected request may add another request
         while (!remaining.isEmpty()) {
             remaining.remove().complete(result(TransitionStatus.REJECTED, null, cycle));

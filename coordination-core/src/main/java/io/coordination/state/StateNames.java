@@ -41,8 +41,8 @@ final class StateNames<S> {
         for (S state : states) {
             String name = nameOf(state);
             if (name == null) {
-                problems.add(
-                        state + " has no name by which other instances can identify it." + " Use an enum or records, or override toString in its class.");
+                problems.add(state + " has no name by which other instances can identify it."
+                        + " Use an enum or records, or override toString in its class.");
             } else if (byName.putIfAbsent(name, state) != null) {
                 problems.add("two states are called " + name + ". Give them different names.");
             }

@@ -54,7 +54,8 @@ final class TransitionAttempt<S, E> {
         request.isRepeatable = transition.isRepeatable();
         // COMMITTED or TIMED_OUT, whichever comes first
         AtomicReference<@Nullable TransitionStatus> end = new AtomicReference<>();
-        DefaultTransitionContext<S, E> context = new DefaultTransitionContext<>(key, from.state(), transition.to(), request.event, this::addRollback);
+        DefaultTransitionContext<S, E> context =
+                new DefaultTransitionContext<>(key, from.state(), transition.to(), request.event, this::addRollback);
         Throwable failure = runActions(transition, context, end);
         if (failure == null && end.compareAndSet(null, TransitionStatus.COMMITTED)) {
             WriteOutcome change =
@@ -78,7 +79,10 @@ final class TransitionAttempt<S, E> {
             InterruptibleThread.interruptAgain();
         }
         return result(
-                hasTimedOut ? TransitionStatus.TIMED_OUT : TransitionStatus.ACTION_FAILED, transition, failure, rollbackFailures);
+                hasTimedOut ? TransitionStatus.TIMED_OUT : TransitionStatus.ACTION_FAILED,
+                transition,
+                failure,
+                rollbackFailures);
     }
 
     private TransitionResult<S> result(
@@ -89,7 +93,9 @@ final class TransitionAttempt<S, E> {
 
     /** Returns the exception thrown by an action, or null if all actions completed. */
     private @Nullable Throwable runActions(
-            Transition<S, E> transition, DefaultTransitionContext<S, E> context, AtomicReference<@Nullable TransitionStatus> end) {
+            Transition<S, E> transition,
+            DefaultTransitionContext<S, E> context,
+            AtomicReference<@Nullable TransitionStatus> end) {
         if (transition.actions().isEmpty()) {
             return null;
         }

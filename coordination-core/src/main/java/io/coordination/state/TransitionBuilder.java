@@ -77,7 +77,8 @@ public final class TransitionBuilder<S, E> {
      */
     public TransitionBuilder<S, E> within(Duration value) {
         if (Objects.requireNonNull(value, "timeout").isNegative() || value.isZero()) {
-            throw new IllegalArgumentException("The timeout of a transition must be longer than zero, but was " + value + ".");
+            throw new IllegalArgumentException(
+                    "The timeout of a transition must be longer than zero, but was " + value + ".");
         }
         timeout = value;
         return this;

@@ -33,7 +33,8 @@ public final class TransitionFailedException extends CoordinationException {
             case CONFLICT -> "another instance changed the state first." + UNDONE + " Check the current state.";
             case FENCED -> "the lease has ended, or a later holder of the lock changed the state first." + UNDONE;
             case UNKNOWN ->
-                "the store did not confirm whether the change was written." + " The actions are not undone: check the state and the effects of the actions.";
+                "the store did not confirm whether the change was written."
+                        + " The actions are not undone: check the state and the effects of the actions.";
             case REJECTED ->
                 result.cause() == null
                         ? "too many requests were waiting, or the wait timed out."

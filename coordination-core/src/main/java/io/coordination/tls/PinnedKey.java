@@ -27,7 +27,8 @@ final class PinnedKey extends X509ExtendedTrustManager {
             byte[] digest = MessageDigest.getInstance("SHA-256").digest(key.getEncoded());
             return Base64.getUrlEncoder().withoutPadding().encodeToString(digest);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is not available, although every Java runtime must provide it.", e);
+            throw new IllegalStateException(
+                    "SHA-256 is not available, although every Java runtime must provide it.", e);
         }
     }
 

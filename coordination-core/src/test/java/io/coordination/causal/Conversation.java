@@ -89,7 +89,8 @@ final class Conversation {
     private boolean isFinished() {
         return sent == MESSAGES
                 && hasLeft == willLeave
-                && members.stream().allMatch(member -> member.inFlight.isEmpty() && member.knowsOfDeparture == willLeave);
+                && members.stream()
+                        .allMatch(member -> member.inFlight.isEmpty() && member.knowsOfDeparture == willLeave);
     }
 
     private void leave() {

@@ -74,7 +74,8 @@ final class SyncSamples {
         all.put("digest, leaves", new Digest(BOX_C.incarnation(), Long.MAX_VALUE, Phase.LEAVING, List.of()));
         all.put(
                 "wanted",
-                new ResendRequest(BOX_B, List.of(new Range(7, 7), new Range(9, 264), new Range(1_000, Long.MAX_VALUE))));
+                new ResendRequest(
+                        BOX_B, List.of(new Range(7, 7), new Range(9, 264), new Range(1_000, Long.MAX_VALUE))));
         all.put("forgotten", new Forgotten(BOX_A, 199));
         all.put("cut wanted, first", new CutRequest(MILLIS << 10, 0, Map.of()));
         all.put("cut wanted, next part", new CutRequest(-1, 341, Map.of(BOX_A, 3L, BOX_B, 4L)));

@@ -76,9 +76,15 @@ class VectorClockManagerTests {
     @Test
     void impossibleStampIsRefused() {
         self.stamp();
-        assertThat(receive("b", "c:1")).as("the stamp does not count its own message").isEqualTo(new Refused<>(Why.IMPOSSIBLE));
-        assertThat(receive("b", "b:1,self:2")).as("depends on a message that was never sent").isEqualTo(new Refused<>(Why.IMPOSSIBLE));
-        assertThat(receive("self", "self:2")).as("own message that was never sent").isEqualTo(new Refused<>(Why.IMPOSSIBLE));
+        assertThat(receive("b", "c:1"))
+                .as("the stamp does not count its own message")
+                .isEqualTo(new Refused<>(Why.IMPOSSIBLE));
+        assertThat(receive("b", "b:1,self:2"))
+                .as("depends on a message that was never sent")
+                .isEqualTo(new Refused<>(Why.IMPOSSIBLE));
+        assertThat(receive("self", "self:2"))
+                .as("own message that was never sent")
+                .isEqualTo(new Refused<>(Why.IMPOSSIBLE));
         assertThat(receive("b", "b:1,self:1")).isEqualTo(handled("b:1,self:1"));
     }
 
@@ -123,7 +129,9 @@ class VectorClockManagerTests {
         assertThat(self.buffered()).isZero();
         assertThat(self.remove("c")).isEmpty();
         assertThat(receive("c", "c:2")).isEqualTo(new Refused<>(Why.UNKNOWN_MEMBER));
-        assertThat(receive("b", "b:2,c:9")).as("sent before the departure was known").isEqualTo(handled("b:2,c:9"));
+        assertThat(receive("b", "b:2,c:9"))
+                .as("sent before the departure was known")
+                .isEqualTo(handled("b:2,c:9"));
     }
 
     /** Another member may not know yet that c has left, and may still receive c's message. */

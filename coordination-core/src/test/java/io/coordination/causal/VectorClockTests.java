@@ -44,7 +44,8 @@ class VectorClockTests {
         VectorClock clock1 = ZERO.with("a", 3).with("b", 1);
         assertThat(clock1.merge(ZERO.with("b", 2).with("c", 1))).hasToString("a:3,b:2,c:1");
         assertThat(clock1.merge(VectorClock.of(Map.of("b", 2L, "d", 4L)))).hasToString("a:3,b:2,d:4");
-        assertThat(clock1.merge(VectorClock.of(Map.of("a", 1L, "b", 2L, "c", 0L)))).hasToString("a:3,b:2");
+        assertThat(clock1.merge(VectorClock.of(Map.of("a", 1L, "b", 2L, "c", 0L))))
+                .hasToString("a:3,b:2");
         assertThat(clock1.merge(VectorClock.empty())).isEqualTo(clock1);
         assertThat(VectorClock.empty().merge(clock1)).isEqualTo(clock1);
         assertThat(clock1).as("the original is unchanged").hasToString("a:3,b:1");

@@ -30,7 +30,8 @@ public final class WireLines {
                                     line.substring(0, colon),
                                     Body.of(HexFormat.of().parseHex(hex)))
                             != null) {
-                throw new IllegalArgumentException("In " + file + ", this line has a missing or duplicate name: " + line);
+                throw new IllegalArgumentException(
+                        "In " + file + ", this line has a missing or duplicate name: " + line);
             }
         }
         return lines;
@@ -41,7 +42,8 @@ public final class WireLines {
         assertThat(written).as("written messages").containsOnlyKeys(released.keySet());
         released.forEach((name, body) -> assertThat(hex(written.get(name)))
                 .as(
-                        "The message \"%s\" has changed. Released instances read only version 1: add" + " version 2 instead of changing it.",
+                        "The message \"%s\" has changed. Released instances read only version 1: add"
+                                + " version 2 instead of changing it.",
                         name)
                 .isEqualTo(hex(body)));
     }

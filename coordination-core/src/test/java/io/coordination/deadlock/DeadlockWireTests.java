@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import io.coordination.ProcessId;
 import io.coordination.channel.Body;
 import io.coordination.channel.MalformedMessageException;
-import io.coordination.deadlock.DeadlockMessage.HoldsResponse;
 import io.coordination.deadlock.DeadlockMessage.HoldsRequest;
+import io.coordination.deadlock.DeadlockMessage.HoldsResponse;
 import io.coordination.lock.Deadlock.Hold;
 import io.coordination.lock.Deadlock.Wait;
 import io.coordination.lock.Holder;
@@ -97,7 +97,8 @@ class DeadlockWireTests {
     }
 
     private static HoldsResponse response(String thread, List<Resource> wanted) {
-        return new HoldsResponse(9, 7, Map.of(A, List.of(new Hold(A, new Wait(new Holder(SENDER, thread), 5, 3, wanted)))));
+        return new HoldsResponse(
+                9, 7, Map.of(A, List.of(new Hold(A, new Wait(new Holder(SENDER, thread), 5, 3, wanted)))));
     }
 
     private static Body body(String hex) {

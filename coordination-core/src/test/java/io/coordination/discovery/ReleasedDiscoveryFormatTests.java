@@ -77,8 +77,8 @@ class ReleasedDiscoveryFormatTests {
                 keys.generatePublic(new X509EncodedKeySpec(Base64.getDecoder().decode(ownKey))), true);
         Secret secret = Secret.of(Base64.getEncoder().encodeToString(remoteAgreement.generateSecret()));
 
-        List<Contact> found =
-                contacts.of(List.of(new Registry.Entry(other, "1 " + PUBLIC_KEY + " " + REMOTE_ADDRESS + " " + ADDRESS, 0, 1)));
+        List<Contact> found = contacts.of(
+                List.of(new Registry.Entry(other, "1 " + PUBLIC_KEY + " " + REMOTE_ADDRESS + " " + ADDRESS, 0, 1)));
 
         assertThat(contacts.ownDetails)
                 .as("release 0.2 ignores the fragment of an address")
@@ -86,7 +86,10 @@ class ReleasedDiscoveryFormatTests {
         assertThat(found)
                 .usingRecursiveComparison()
                 .isEqualTo(List.of(new Contact(
-                        other, List.of(ADDRESS, URI.create("store:" + REMOTE_ADDRESS)), secret, new Encryption.Legacy(false))));
+                        other,
+                        List.of(ADDRESS, URI.create("store:" + REMOTE_ADDRESS)),
+                        secret,
+                        new Encryption.Legacy(false))));
     }
 
     @Test
@@ -108,7 +111,9 @@ class ReleasedDiscoveryFormatTests {
 
         assertThat(sent)
                 .as("packets, which release 0.2 must read")
-                .containsExactly(LOCAL_ADDRESS + " " + pipe + " 0 last " + FRAME_BYTES, LOCAL_ADDRESS + " " + pipe + " 1 close ");
+                .containsExactly(
+                        LOCAL_ADDRESS + " " + pipe + " 0 last " + FRAME_BYTES,
+                        LOCAL_ADDRESS + " " + pipe + " 1 close ");
         assertThat(received).isEqualTo(FRAMES);
     }
 

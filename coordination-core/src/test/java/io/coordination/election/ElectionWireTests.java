@@ -81,7 +81,8 @@ class ElectionWireTests {
     @Test
     void mutatedMessagesAreReadOrRejected() {
         new WireFuzz(body -> ElectionWire.write(ElectionWire.read(BOX_A, body)))
-                .fuzzWithMutations(samples().values().stream().map(ElectionWire::write).toList());
+                .fuzzWithMutations(
+                        samples().values().stream().map(ElectionWire::write).toList());
     }
 
     @Test

@@ -97,7 +97,8 @@ class JobTextTests {
 
         for (int length = 0; length <= text.length(); length++) {
             String truncated = text.substring(0, length);
-            int lines = (int) truncated.chars().filter(character -> character == '\n').count();
+            int lines = (int)
+                    truncated.chars().filter(character -> character == '\n').count();
             assertThat(JobText.history(truncated)).isEqualTo(runs.subList(0, lines));
         }
     }

@@ -334,8 +334,8 @@ class InThisJvmTests {
                     throw new IllegalStateException("own");
                 }))
                 .hasMessage("own")
-                .satisfies(
-                        failure -> assertThat(failure.getSuppressed()).singleElement().isInstanceOf(LeaseLostException.class));
+                .satisfies(failure ->
+                        assertThat(failure.getSuppressed()).singleElement().isInstanceOf(LeaseLostException.class));
     }
 
     @Test

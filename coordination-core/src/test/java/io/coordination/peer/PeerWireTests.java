@@ -175,7 +175,8 @@ class PeerWireTests {
 
     private static String malformed(byte[] bytes) {
         try {
-            throw new AssertionError("Expected a malformed message, but decoded: " + PeerWire.decode(BOX_A, "box-b", Body.of(bytes)));
+            throw new AssertionError(
+                    "Expected a malformed message, but decoded: " + PeerWire.decode(BOX_A, "box-b", Body.of(bytes)));
         } catch (MalformedMessageException e) {
             return String.valueOf(e.getMessage());
         }

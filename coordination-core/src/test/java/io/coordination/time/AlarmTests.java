@@ -53,7 +53,9 @@ class AlarmTests {
         tasks.get(0).run();
         assertThat(rings).isEqualTo(1);
         assertThat(scheduled).containsExactly(100L, 300L);
-        assertThat(cancelled).as("a task that has already fired is not cancelled").isEmpty();
+        assertThat(cancelled)
+                .as("a task that has already fired is not cancelled")
+                .isEmpty();
 
         next = Alarm.NEVER;
         tasks.get(1).run();

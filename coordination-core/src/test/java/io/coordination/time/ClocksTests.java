@@ -22,7 +22,9 @@ class ClocksTests {
         clock.observe(500);
         assertThat(clock.next(100)).isEqualTo(501);
         clock.observe(200);
-        assertThat(clock.next(100)).as("observing a lower value does not move the clock back").isEqualTo(502);
+        assertThat(clock.next(100))
+                .as("observing a lower value does not move the clock back")
+                .isEqualTo(502);
     }
 
     @Test

@@ -39,8 +39,8 @@ final class CallersTransaction {
 
     /** Runs statements in this transaction, with a temporary network timeout on its connection. */
     <T> T runInside(Function<JdbcTemplate, T> statements) {
-        return Objects.requireNonNull(jdbc.execute((Connection connection) ->
-                NetworkTimeout.during(connection, () -> tables.withErrorExplanation(connection, () -> statements.apply(jdbc)))));
+        return Objects.requireNonNull(jdbc.execute((Connection connection) -> NetworkTimeout.during(
+                connection, () -> tables.withErrorExplanation(connection, () -> statements.apply(jdbc)))));
     }
 
     /** Runs statements in this transaction, or without a transaction if the thread has none. */

@@ -76,8 +76,8 @@ final class CommitPipeline implements TransactionExecutionListener {
         }
         // If the statement fails, the server skips the commit. Otherwise, the manager's subsequent commit sends
         // nothing.
-        current.commit = () -> wrapper.accept(() ->
-                transaction.runInside(jdbc -> jdbc.execute(statement.text() + "; commit", (PreparedStatement pipelined) -> {
+        current.commit = () -> wrapper.accept(() -> transaction.runInside(jdbc ->
+                jdbc.execute(statement.text() + "; commit", (PreparedStatement pipelined) -> {
                     new ArgumentPreparedStatementSetter(statement.values()).setValues(pipelined);
                     return pipelined.execute();
                 })));

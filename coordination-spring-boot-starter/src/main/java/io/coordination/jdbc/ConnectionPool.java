@@ -106,8 +106,8 @@ final class ConnectionPool implements AutoCloseable {
     private static void acquire(Semaphore permits, Duration timeout) throws SQLException {
         try {
             if (!permits.tryAcquire(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
-                throw new SQLTransientConnectionException(
-                        "Timed out after " + timeout.toMillis() + " ms: all dedicated connections are waiting for the database.");
+                throw new SQLTransientConnectionException("Timed out after " + timeout.toMillis()
+                        + " ms: all dedicated connections are waiting for the database.");
             }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
@@ -122,7 +122,8 @@ final class ConnectionPool implements AutoCloseable {
             long now = System.nanoTime();
             if (now - entry.openedAt() > MAXIMUM_AGE) {
                 close(entry);
-            } else if (now - entry.usedAt() < VALIDATION_INTERVAL || entry.connection().isValid(VALIDATION_TIMEOUT_SECONDS)) {
+            } else if (now - entry.usedAt() < VALIDATION_INTERVAL
+                    || entry.connection().isValid(VALIDATION_TIMEOUT_SECONDS)) {
                 return entry;
             } else {
                 // The other idle connections are most likely broken too

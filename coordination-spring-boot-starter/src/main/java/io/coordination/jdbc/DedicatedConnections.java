@@ -59,7 +59,10 @@ public final class DedicatedConnections extends AbstractDataSource implements Au
                 table.name(),
                 dialect -> null,
                 reason -> log.warn(
-                        "Locks cannot open dedicated connections and use the application's pool" + " instead: {}. While that pool is exhausted, no lock is granted or renewed." + " Define a separate DataSource for locks and set its name in" + " coordination.jdbc.data-source.",
+                        "Locks cannot open dedicated connections and use the application's pool"
+                                + " instead: {}. While that pool is exhausted, no lock is granted or renewed."
+                                + " Define a separate DataSource for locks and set its name in"
+                                + " coordination.jdbc.data-source.",
                         reason));
     }
 
@@ -81,7 +84,8 @@ public final class DedicatedConnections extends AbstractDataSource implements Au
                 table.name(),
                 Dialect::idleTransactionTimeout,
                 reason -> log.info(
-                        "Durable topics cannot open dedicated connections and use the application's" + " pool instead: {}.",
+                        "Durable topics cannot open dedicated connections and use the application's"
+                                + " pool instead: {}.",
                         reason));
     }
 
@@ -92,7 +96,10 @@ public final class DedicatedConnections extends AbstractDataSource implements Au
                 table.name(),
                 Dialect::idleTransactionTimeout,
                 reason -> log.warn(
-                        "Durable operations cannot open dedicated connections and use the" + " application's pool instead: {}. While that pool is exhausted, no durable" + " operation can start. Make the pool larger than the number of concurrent" + " transactions.",
+                        "Durable operations cannot open dedicated connections and use the"
+                                + " application's pool instead: {}. While that pool is exhausted, no durable"
+                                + " operation can start. Make the pool larger than the number of concurrent"
+                                + " transactions.",
                         reason));
     }
 
@@ -182,8 +189,8 @@ public final class DedicatedConnections extends AbstractDataSource implements Au
             return;
         }
         if (!isUsable) {
-            fallBack(
-                    "a connection opened with the pool's settings points to a different database or" + " schema, or has different privileges");
+            fallBack("a connection opened with the pool's settings points to a different database or"
+                    + " schema, or has different privileges");
         }
     }
 

@@ -102,7 +102,8 @@ final class DurableTables {
             return Optional.of(String.valueOf(unsupported.getMessage()));
         } catch (DataAccessException failure) {
             if (SqlErrors.isTableUnusable(failure)) {
-                return Optional.of(String.valueOf(featureTables.translateFailure(failure, "").getMessage()));
+                return Optional.of(String.valueOf(
+                        featureTables.translateFailure(failure, "").getMessage()));
             }
             throw failure;
         }
@@ -114,7 +115,8 @@ final class DurableTables {
     }
 
     <T> T transaction(Purpose purpose, Commit commit, Function<Statements, T> body) {
-        return shortConnections.run(purpose, jdbc -> Statements.inTransaction(jdbc, dialect -> dialect.begin(commit), body));
+        return shortConnections.run(
+                purpose, jdbc -> Statements.inTransaction(jdbc, dialect -> dialect.begin(commit), body));
     }
 
     /** Runs a transaction that may change millions of rows. */

@@ -67,7 +67,8 @@ public final class FallbackMailbox implements Mailbox {
                 notifications.database,
                 table,
                 notifications.address(),
-                "PostgreSQL notifications do not reach every instance, for example behind PgBouncer in" + " transaction mode. ");
+                "PostgreSQL notifications do not reach every instance, for example behind PgBouncer in"
+                        + " transaction mode. ");
     }
 
     /**
@@ -153,7 +154,8 @@ public final class FallbackMailbox implements Mailbox {
         } catch (DataAccessException failure) {
             // A database that was unavailable at startup may turn out not to be PostgreSQL
             canNotify = !SqlErrors.isTableUnusable(failure);
-            log.debug("Failed to send notifications; packets reach only instances that read the mailbox table", failure);
+            log.debug(
+                    "Failed to send notifications; packets reach only instances that read the mailbox table", failure);
         }
     }
 

@@ -109,7 +109,8 @@ record FeatureTables(String name, String nameInScript, List<String> suffixes) {
         String errorMessage = firstLine(failure);
         String table = "the table " + tablesIn(errorMessage);
         if (SqlErrors.isAccessDenied(failure)) {
-            return "the user of the DataSource is not permitted to use " + table + ". Grant it select, insert, update and delete.";
+            return "the user of the DataSource is not permitted to use " + table
+                    + ". Grant it select, insert, update and delete.";
         }
         if (SqlErrors.isMissingColumn(failure)) {
             return table + " lacks a column (" + errorMessage + "). " + script.howToRepair();

@@ -80,8 +80,8 @@ final class ForeignMessages {
         Sql find = new Sql("select topic, sender, max(message_number) from " + outbox.table.name() + " where ")
                 .add(unlogged(owner))
                 .add(" group by topic, sender order by topic, case when sender is null then 1 else 0 end, sender");
-        List<OutboxBacklog> backlogs = tables.bulkTransaction(statements ->
-                statements.query(find, (row, index) -> new OutboxBacklog(row.getString(1), row.getString(2), row.getLong(3))));
+        List<OutboxBacklog> backlogs = tables.bulkTransaction(statements -> statements.query(
+                find, (row, index) -> new OutboxBacklog(row.getString(1), row.getString(2), row.getLong(3))));
         for (OutboxBacklog backlog : backlogs) {
             Function<Statements, Boolean> adoption = statements -> {
                 adopt(statements, owner, backlog, logOnlyTopics);
@@ -91,7 +91,8 @@ final class ForeignMessages {
             // copied
             boolean unused = backlog.sender() == null
                     ? tables.bulkTransaction(adoption)
-                    : tables.underLock(backlog.topic(), tables.topicId(backlog.topic()), tables::bulkTransaction, adoption);
+                    : tables.underLock(
+                            backlog.topic(), tables.topicId(backlog.topic()), tables::bulkTransaction, adoption);
         }
     }
 

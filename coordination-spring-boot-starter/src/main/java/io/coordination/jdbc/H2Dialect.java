@@ -37,7 +37,8 @@ record H2Dialect() implements Dialect {
     public void requireLocks(JdbcOperations jdbc) {
         if (!jdbc.queryForList("select 1 where '' is null").isEmpty()) {
             throw new IllegalStateException(
-                    "Locks do not work on H2 with MODE=Oracle, which treats an empty string as null." + " Use locks local to this JVM, which is enough for tests: coordination.store=local.");
+                    "Locks do not work on H2 with MODE=Oracle, which treats an empty string as null."
+                            + " Use locks local to this JVM, which is enough for tests: coordination.store=local.");
         }
     }
 

@@ -109,14 +109,17 @@ final class HighWaterMarks {
         columns.addAll(tableFormat.withApplicationPrefix("application", layout.keys()));
         columns.add(layout.number());
         List<Object> values = new ArrayList<>(List.of(tableFormat.id(key)));
-        tableFormat.withApplicationPrefix(tableFormat.application(), key).forEach(text -> values.add(tableFormat.replaceUnsupportedCharacters(text)));
+        tableFormat
+                .withApplicationPrefix(tableFormat.application(), key)
+                .forEach(text -> values.add(tableFormat.replaceUnsupportedCharacters(text)));
         values.add(number);
         return new Mark(table(), columns, values, layout.comparison());
     }
 
     /** Like {@link #raise}, but in a new transaction that waits at most {@code timeout} for other transactions. */
     void raiseOutside(List<String> key, long number, String errorPrefix, Duration timeout) {
-        TransactionTemplate template = new TransactionTemplate(new DataSourceTransactionManager(transaction.dataSource()));
+        TransactionTemplate template =
+                new TransactionTemplate(new DataSourceTransactionManager(transaction.dataSource()));
         template.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
         template.setTimeout((int) timeout.toSeconds());
         template.executeWithoutResult(status -> {

@@ -84,11 +84,12 @@ public final class InboxCleanup {
 
     /** Records that the receiver of this inbox has restarted or is still running. Call this method after startup. */
     public void keepOwnRows() {
-        forEachTable((table, format) -> table.forEachOfReceiver(format.replaceUnsupportedCharacters(inbox.receiver()), use -> {
-            if (use.kind() == Kind.STORE) {
-                renew(table, use);
-            }
-        }));
+        forEachTable((table, format) ->
+                table.forEachOfReceiver(format.replaceUnsupportedCharacters(inbox.receiver()), use -> {
+                    if (use.kind() == Kind.STORE) {
+                        renew(table, use);
+                    }
+                }));
     }
 
     /**
@@ -136,7 +137,8 @@ public final class InboxCleanup {
     }
 
     private static Set<String> storedNames(Stream<?> names, TableFormat format) {
-        return names.map(name -> format.replaceUnsupportedCharacters(name.toString())).collect(Collectors.toSet());
+        return names.map(name -> format.replaceUnsupportedCharacters(name.toString()))
+                .collect(Collectors.toSet());
     }
 
     private void forEachTable(BiConsumer<LastUseRows, TableFormat> action) {

@@ -32,8 +32,8 @@ final class JdbcDeadLetters implements DeadLetterStore {
 
     JdbcDeadLetters(DurableTables tables) {
         this.tables = tables;
-        this.visibleLetters = " from " + tables.deadLetter + " d where scope_id = ? and not exists (select 1 from " + tables.log
-                + " l where l.id = concat('" + DurableTables.REDELIVERY + "', d.id))";
+        this.visibleLetters = " from " + tables.deadLetter + " d where scope_id = ? and not exists (select 1 from "
+                + tables.log + " l where l.id = concat('" + DurableTables.REDELIVERY + "', d.id))";
     }
 
     @Override
@@ -127,7 +127,8 @@ final class JdbcDeadLetters implements DeadLetterStore {
 
     @Override
     public Map<ListenerName, Long> counts() {
-        Sql sql = new Sql("select topic, listener, count(*)" + visibleLetters + " group by topic, listener", tables.scope);
+        Sql sql = new Sql(
+                "select topic, listener, count(*)" + visibleLetters + " group by topic, listener", tables.scope);
         List<Map.Entry<ListenerName, Long>> counts = tables.withoutTransaction(statements -> statements.query(
                 sql, (row, index) -> Map.entry(new ListenerName(row.getString(1), row.getString(2)), row.getLong(3))));
         return counts.stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));

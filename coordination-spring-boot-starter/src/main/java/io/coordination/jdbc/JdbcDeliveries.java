@@ -124,8 +124,10 @@ final class JdbcDeliveries implements Deliveries {
 
     private void requireOwnTransaction(ListenerName listener) {
         if (!transaction.isActive()) {
-            throw new IllegalStateException(
-                    "The listener \"" + listener.name() + "\" cannot run once for the application: the transaction manager does not begin" + " transactions on the outbox's data source." + " Make the transaction manager of that data source the primary one.");
+            throw new IllegalStateException("The listener \"" + listener.name()
+                    + "\" cannot run once for the application: the transaction manager does not begin"
+                    + " transactions on the outbox's data source."
+                    + " Make the transaction manager of that data source the primary one.");
         }
     }
 
@@ -143,8 +145,9 @@ final class JdbcDeliveries implements Deliveries {
                 "insert into " + tables.delivery + " (listener_id, log_position, key_id) values (?, 0, ?)", id, id));
         return () -> {
             if (!delete(id, 0)) {
-                throw new IllegalStateException(
-                        "The message counts as not handled by \"" + listener.name() + "\": the database has rolled back its transaction after an error that the" + " listener caught. Let the listener propagate such errors.");
+                throw new IllegalStateException("The message counts as not handled by \"" + listener.name()
+                        + "\": the database has rolled back its transaction after an error that the"
+                        + " listener caught. Let the listener propagate such errors.");
             }
         };
     }

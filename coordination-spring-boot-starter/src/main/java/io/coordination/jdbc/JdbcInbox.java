@@ -91,7 +91,8 @@ public final class JdbcInbox implements Inbox {
                 "last_number",
                 "<",
                 "inbox",
-                "Give the inbox the transaction manager of its data source; otherwise a message could" + " be recorded as handled although the handler's changes are lost.");
+                "Give the inbox the transaction manager of its data source; otherwise a message could"
+                        + " be recorded as handled although the handler's changes are lost.");
         this.numbers = HighWaterMarks.forDataSources(dataSources, layout);
     }
 
@@ -174,7 +175,8 @@ public final class JdbcInbox implements Inbox {
     }
 
     /** Fails if the database has rolled back the transaction after an error that the handler caught. */
-    private static void ensureNotRolledBack(HighWaterMarks numbers, List<String> key, MessageId message, String subscriber) {
+    private static void ensureNotRolledBack(
+            HighWaterMarks numbers, List<String> key, MessageId message, String subscriber) {
         DataAccessException cause = null;
         try {
             if (numbers.isStillStored(key, message.number())) {
@@ -184,7 +186,9 @@ public final class JdbcInbox implements Inbox {
             cause = e;
         }
         throw new IllegalStateException(
-                "The message " + message + " counts as not handled by \"" + subscriber + "\": the database has rolled back its transaction after an error that the handler" + " caught. Let the handler propagate such errors, or prevent them.",
+                "The message " + message + " counts as not handled by \"" + subscriber
+                        + "\": the database has rolled back its transaction after an error that the handler"
+                        + " caught. Let the handler propagate such errors, or prevent them.",
                 cause);
     }
 }

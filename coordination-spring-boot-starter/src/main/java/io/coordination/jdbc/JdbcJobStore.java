@@ -140,7 +140,10 @@ public final class JdbcJobStore implements JobStore {
                 try {
                     counts.put(
                             change,
-                            statements.count(change.expected() == 0 ? insert(tableFormat, change) : update(tableFormat, change)));
+                            statements.count(
+                                    change.expected() == 0
+                                            ? insert(tableFormat, change)
+                                            : update(tableFormat, change)));
                 } catch (DuplicateKeyException alreadyInserted) {
                     counts.put(change, new AtomicInteger());
                 }

@@ -173,8 +173,8 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
         if (awaited.isEmpty()) {
             return List.of();
         }
-        Map<Resource, LeaseRow> rows =
-                unwrapSqlException(() -> database.run(jdbc -> protocol(jdbc).rows().readLocks(jdbc, awaited)));
+        Map<Resource, LeaseRow> rows = unwrapSqlException(
+                () -> database.run(jdbc -> protocol(jdbc).rows().readLocks(jdbc, awaited)));
         rows.values().removeIf(row -> !row.isHeld());
         return awaited.stream().filter(resource -> !rows.containsKey(resource)).toList();
     }
@@ -190,8 +190,8 @@ public final class JdbcLeaseStore implements BlockingLeaseStore {
     public int sweep(Duration age) throws SQLException {
         int swept = 0;
         while (true) {
-            List<String> ids =
-                    unwrapSqlException(() -> database.run(jdbc -> protocol(jdbc).rows().unused(jdbc, age, SWEEP_BATCH_SIZE)));
+            List<String> ids = unwrapSqlException(
+                    () -> database.run(jdbc -> protocol(jdbc).rows().unused(jdbc, age, SWEEP_BATCH_SIZE)));
             if (!ids.isEmpty()) {
                 swept += unwrapSqlException(
                         () -> database.run(jdbc -> protocol(jdbc).rows().deleteIfUnused(jdbc, ids, age)));

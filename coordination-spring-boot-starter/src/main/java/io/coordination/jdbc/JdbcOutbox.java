@@ -228,7 +228,9 @@ public final class JdbcOutbox implements Outbox {
     }
 
     private static IllegalStateException notWritableError(String topic, String reason) {
-        return new IllegalStateException("A message to the topic \"" + topic + "\" cannot be written into the outbox: " + reason + ". Publish it in a read-write transaction on the outbox's data source, or outside any" + " transaction.");
+        return new IllegalStateException("A message to the topic \"" + topic + "\" cannot be written into the outbox: "
+                + reason + ". Publish it in a read-write transaction on the outbox's data source, or outside any"
+                + " transaction.");
     }
 
     <T> T translateErrors(Supplier<@Nullable T> statements) {

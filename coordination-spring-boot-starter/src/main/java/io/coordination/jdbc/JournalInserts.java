@@ -32,8 +32,8 @@ record JournalInserts(JournalTables tables) {
         Function<Statements, Map<String, String>> body = statements -> {
             // Use the same order on all instances, so that two batches cannot deadlock
             Map<String, List<Object>> steps = new TreeMap<>();
-            batch.forEach(
-                    each -> steps.putIfAbsent(rows.callId(each.intent()), rows.stepValues(each.intent(), each.owner())));
+            batch.forEach(each ->
+                    steps.putIfAbsent(rows.callId(each.intent()), rows.stepValues(each.intent(), each.owner())));
             Map<String, String> holders = insert(
                     statements,
                     tables.step + " (" + JournalRows.STEP_COLUMNS + ")",

@@ -124,7 +124,10 @@ final class KnownDataSources {
         return driver == null
                 ? null
                 : new ConnectionRecipe(
-                        driver, stringProperty(settings, "defaultCatalog"), stringProperty(settings, "defaultSchema"), initSql(settings));
+                        driver,
+                        stringProperty(settings, "defaultCatalog"),
+                        stringProperty(settings, "defaultSchema"),
+                        initSql(settings));
     }
 
     private static @Nullable ConnectionRecipe druid(DataSource pool) {

@@ -68,7 +68,8 @@ final class LockRows {
                 format.replaceUnsupportedCharacters(resource.key()),
                 encode(request.ticket()),
                 request.ticket().micros(),
-                format.replaceUnsupportedCharacters(sanitizeThreadName(request.holder().thread())),
+                format.replaceUnsupportedCharacters(
+                        sanitizeThreadName(request.holder().thread())),
                 Sql.micros(request.lease()));
     }
 
@@ -173,7 +174,8 @@ final class LockRows {
                 .add(assign("others_wait", handOvers, change -> new Sql("?", change.othersWait())))
                 .add(" where ")
                 .add(dialect.in(
-                        "id", handOvers.stream().map(change -> change.before().id()).toList()))
+                        "id",
+                        handOvers.stream().map(change -> change.before().id()).toList()))
                 .add(" and (")
                 .addEach(handOvers, " or ", change -> isUnchanged(change.before()))
                 .add(")");
@@ -182,7 +184,10 @@ final class LockRows {
 
     private static Sql assign(String column, List<HandOver> handOvers, Function<HandOver, Sql> value) {
         return new Sql(column + " = case id ")
-                .addEach(handOvers, " ", change -> new Sql("when ? then ", change.before().id()).add(value.apply(change)))
+                .addEach(
+                        handOvers,
+                        " ",
+                        change -> new Sql("when ? then ", change.before().id()).add(value.apply(change)))
                 .add(" else " + column + " end");
     }
 

@@ -27,7 +27,8 @@ record Mark(String table, List<String> columns, List<Object> values, String oper
     }
 
     boolean update(JdbcOperations jdbc) {
-        String sql = "update " + table + " set " + column() + " = ? where id = ? and " + column() + " " + operator + " ?";
+        String sql =
+                "update " + table + " set " + column() + " = ? where id = ? and " + column() + " " + operator + " ?";
         return jdbc.update(sql, number(), values.get(0), number()) == 1;
     }
 

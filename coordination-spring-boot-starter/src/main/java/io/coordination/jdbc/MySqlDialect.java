@@ -56,8 +56,9 @@ record MySqlDialect() implements Dialect {
         String modes = Objects.requireNonNull(jdbc.queryForObject("select @@sql_mode", String.class));
         for (String unsupportedMode : List.of("ORACLE", "SIMULTANEOUS_ASSIGNMENT", "EMPTY_STRING_IS_NULL")) {
             if (List.of(modes.split(",")).contains(unsupportedMode)) {
-                throw new IllegalStateException(
-                        "Locks do not work with the sql_mode " + unsupportedMode + ". Configure a separate DataSource without that mode, and set" + " coordination.jdbc.data-source to its name.");
+                throw new IllegalStateException("Locks do not work with the sql_mode " + unsupportedMode
+                        + ". Configure a separate DataSource without that mode, and set"
+                        + " coordination.jdbc.data-source to its name.");
             }
         }
     }
@@ -66,14 +67,16 @@ record MySqlDialect() implements Dialect {
     public @Nullable String durabilityWarning(JdbcOperations jdbc) {
         String flush = jdbc.queryForObject("select @@innodb_flush_log_at_trx_commit", String.class);
         return "0".equals(flush) || "2".equals(flush)
-                ? "The database may lose a granted lock in a crash because" + " innodb_flush_log_at_trx_commit is " + flush + ". Two instances could then hold the same lock. Set it to 1."
+                ? "The database may lose a granted lock in a crash because" + " innodb_flush_log_at_trx_commit is "
+                        + flush + ". Two instances could then hold the same lock. Set it to 1."
                 : null;
     }
 
     @Override
     public List<LeaseRow> take(JdbcOperations jdbc, TakeRules rules, List<Claim> claims) {
         boolean isSingleClaim = claims.size() == 1;
-        String row = "(" + rules.row("?, ?, ?, ?, ?, ?", isSingleClaim ? "last_insert_id(" + now() + ")" : now(), "?") + ")";
+        String row =
+                "(" + rules.row("?, ?, ?, ?, ?, ?", isSingleClaim ? "last_insert_id(" + now() + ")" : now(), "?") + ")";
         Sql upsert = new Sql("insert into " + rules.table() + " " + rules.columns() + " values ")
                 .addEach(claims, ", ", claim -> new Sql(row, claim.values()))
                 .add(" on duplicate key update " + CHANGES);

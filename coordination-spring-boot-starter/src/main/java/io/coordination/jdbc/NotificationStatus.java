@@ -48,7 +48,9 @@ final class NotificationStatus {
     void markUnavailable(String reason) {
         if (isDelivering) {
             log.info(
-                    "Database notifications are not being delivered: {}." + " Lock waiters fall back to the links and to polling." + " Instances without a direct link use the mailbox table.",
+                    "Database notifications are not being delivered: {}."
+                            + " Lock waiters fall back to the links and to polling."
+                            + " Instances without a direct link use the mailbox table.",
                     reason);
         }
         set(false);

@@ -31,6 +31,8 @@ record OtherDialect(String product) implements Dialect {
 
     private IllegalStateException unsupportedDatabase() {
         return new IllegalStateException(
-                "Locks and shared states work on PostgreSQL, MariaDB, MySQL and H2, but not on " + product + ". Set coordination.jdbc.data-source to the DataSource of a supported database, or let" + " the instances vote on locks with coordination.store=peers.");
+                "Locks and shared states work on PostgreSQL, MariaDB, MySQL and H2, but not on " + product
+                        + ". Set coordination.jdbc.data-source to the DataSource of a supported database, or let"
+                        + " the instances vote on locks with coordination.store=peers.");
     }
 }

@@ -96,7 +96,8 @@ final class Outcome implements TransactionSynchronization {
             try {
                 // Spring reports an unknown status if a method joined this transaction after its commit
                 boolean isKnownCommitted = isCommitted && status == STATUS_UNKNOWN;
-                listener.accept(isRolledBackToSavepoint ? STATUS_ROLLED_BACK : isKnownCommitted ? STATUS_COMMITTED : status);
+                listener.accept(
+                        isRolledBackToSavepoint ? STATUS_ROLLED_BACK : isKnownCommitted ? STATUS_COMMITTED : status);
             } finally {
                 restoreTransaction.run();
             }

@@ -93,15 +93,20 @@ final class OwnConnections {
     @Nullable
     String bottleneck() {
         long now = System.nanoTime();
-        long waited =
-                waitingSince.values().stream().mapToLong(since -> now - since).max().orElse(0);
+        long waited = waitingSince.values().stream()
+                .mapToLong(since -> now - since)
+                .max()
+                .orElse(0);
         if (waited < SLOW_WAIT_THRESHOLD) {
             return null;
         }
         String pool = KnownDataSources.nameIfExhausted(Objects.requireNonNull(dataSource.getTargetDataSource()));
         return pool == null
                 ? null
-                : "The connection pool " + pool + " has had no connection for the locks for " + TimeUnit.NANOSECONDS.toMillis(waited) + " ms: it is exhausted or cannot connect. Configure a separate DataSource for the" + " locks, and set coordination.jdbc.data-source to its name.";
+                : "The connection pool " + pool + " has had no connection for the locks for "
+                        + TimeUnit.NANOSECONDS.toMillis(waited)
+                        + " ms: it is exhausted or cannot connect. Configure a separate DataSource for the"
+                        + " locks, and set coordination.jdbc.data-source to its name.";
     }
 
     private <T> T runOnce(Purpose purpose, Function<JdbcTemplate, T> statements) {
@@ -114,7 +119,8 @@ final class OwnConnections {
                     });
             return result.isPresent() ? result.get() : runInPool(statements);
         } catch (SQLException e) {
-            throw new CannotGetJdbcConnectionException("Failed to obtain a connection outside the caller's transaction", e);
+            throw new CannotGetJdbcConnectionException(
+                    "Failed to obtain a connection outside the caller's transaction", e);
         }
     }
 

@@ -160,15 +160,22 @@ record PostgresDialect() implements Dialect {
                         LeaseRow.RESERVATION_MICROS,
                         GRANT_SETTINGS),
                 texts(searches, PermitClaim::idPrefix),
-                texts(searches, permitClaim -> hex.formatHex(permitClaim.first().lock().key().getBytes(StandardCharsets.UTF_8))),
+                texts(
+                        searches,
+                        permitClaim ->
+                                hex.formatHex(permitClaim.first().lock().key().getBytes(StandardCharsets.UTF_8))),
                 texts(claims, Claim::name),
                 texts(claims, Claim::key),
                 texts(claims, Claim::owner),
                 claims.stream().mapToLong(Claim::ticket).toArray(),
                 texts(claims, Claim::thread),
                 claims.stream().mapToLong(Claim::lease).toArray(),
-                searches.stream().mapToInt(permitClaim -> permitClaim.first().number()).toArray(),
-                searches.stream().mapToInt(permitClaim -> permitClaim.first().limit()).toArray());
+                searches.stream()
+                        .mapToInt(permitClaim -> permitClaim.first().number())
+                        .toArray(),
+                searches.stream()
+                        .mapToInt(permitClaim -> permitClaim.first().limit())
+                        .toArray());
         return query(
                 jdbc,
                 search,

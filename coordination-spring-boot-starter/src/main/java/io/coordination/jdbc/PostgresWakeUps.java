@@ -151,7 +151,8 @@ public final class PostgresWakeUps implements AutoCloseable {
                     statement.execute("listen " + CHANNEL);
                     status.markAvailable();
                 } else {
-                    status.markUnavailable("a test notification was lost, as happens behind PgBouncer in transaction mode");
+                    status.markUnavailable(
+                            "a test notification was lost, as happens behind PgBouncer in transaction mode");
                 }
                 hasWarned = false;
                 receive(connection);
@@ -159,7 +160,8 @@ public final class PostgresWakeUps implements AutoCloseable {
             } catch (SQLException e) {
                 if (!hasWarned && !isClosed) {
                     log.warn(
-                            "Database notifications are currently unavailable." + " Waiters may notice a free lock up to a second late: {}",
+                            "Database notifications are currently unavailable."
+                                    + " Waiters may notice a free lock up to a second late: {}",
                             e.toString());
                     hasWarned = true;
                 }

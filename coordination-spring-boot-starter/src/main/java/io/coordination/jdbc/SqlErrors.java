@@ -87,7 +87,8 @@ final class SqlErrors {
 
     /** Whether the failure is a deadlock, a serialization failure or a concurrent insert of the same row. */
     static boolean isRetryable(Exception failure) {
-        return !isLockTimeout(failure) && (wasRolledBack(failure) || state(failure).startsWith("23"));
+        return !isLockTimeout(failure)
+                && (wasRolledBack(failure) || state(failure).startsWith("23"));
     }
 
     /** Whether the database wrote nothing because of a conflict with other transactions. */

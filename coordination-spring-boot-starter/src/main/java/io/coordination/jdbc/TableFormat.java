@@ -32,7 +32,9 @@ record TableFormat(Dialect dialect, String application, Charset charset) {
     static void requireName(String table, String kind) {
         if (!NAME.matcher(table).matches()) {
             throw new IllegalArgumentException(
-                    "The name of " + kind + " table must begin with a letter or an underscore and consist of at most 63" + " letters, digits and underscores. It may be preceded by a schema name of the same" + " form and a dot.");
+                    "The name of " + kind + " table must begin with a letter or an underscore and consist of at most 63"
+                            + " letters, digits and underscores. It may be preceded by a schema name of the same"
+                            + " form and a dot.");
         }
     }
 
@@ -71,7 +73,8 @@ record TableFormat(Dialect dialect, String application, Charset charset) {
         try {
             digest = MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is not available, although every Java platform must provide it.", e);
+            throw new IllegalStateException(
+                    "SHA-256 is not available, although every Java platform must provide it.", e);
         }
         return HexFormat.of().formatHex(digest.digest(encode(texts)));
     }

@@ -139,7 +139,10 @@ public final class TableMailbox implements Mailbox {
             RuntimeException explained = tables.translateFailure(failure, "");
             if (explained != failure && !hasWarned) {
                 hasWarned = true;
-                log.warn("{}Messages reach only instances with a direct link. {}", warningPrefix, explained.getMessage());
+                log.warn(
+                        "{}Messages reach only instances with a direct link. {}",
+                        warningPrefix,
+                        explained.getMessage());
             }
             throw explained;
         }

@@ -56,7 +56,8 @@ record TakeRules(String table, String lastColumn, String lastValue, String now) 
         String granted = "(" + sameOwner + " or " + free + ")";
         // The shorter condition saves time on databases that parse the statement on every execution
         String isOwner = held.isEmpty() ? sameOwner : granted;
-        String nextMissedReservation = "not (" + sameOwner + ") and held.next_ticket <> 0 and held.next_ticket < asked.ticket";
+        String nextMissedReservation =
+                "not (" + sameOwner + ") and held.next_ticket <> 0 and held.next_ticket < asked.ticket";
         String clearsNext = "(held.next_owner in ('', asked.owner) or " + nextMissedReservation + ")";
         String becomesNext = "held.next_ticket = 0 and held.others_wait = 0";
         String changes = "token_base = case when not (" + sameOwner + ") and " + free

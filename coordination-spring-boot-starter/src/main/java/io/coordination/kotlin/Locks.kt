@@ -14,7 +14,7 @@ import io.coordination.spring.method.CoroutineLease
  *
  * @throws io.coordination.lock.LockNotAcquiredException if the lock could not be acquired
  * @throws io.coordination.lock.LeaseLostException if the lease was lost before the body completed; added as a
- *     suppressed exception if the body throws
+ *   suppressed exception if the body throws
  */
 public suspend fun <T> DistributedLockManager.withLock(
     resource: Resource,

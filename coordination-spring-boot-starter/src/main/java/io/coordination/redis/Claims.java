@@ -61,7 +61,8 @@ final class Claims {
         }
         String holder = String.valueOf(values.get(1));
         return new AcquireAnswer.Busy(
-                retryAfter, holder + " (" + values.get(2) + ")", LockStatus.Elsewhere.read(holder, (Long) values.get(3)));
+                retryAfter, holder + " (" + values.get(2) + ")", LockStatus.Elsewhere.read(holder, (Long)
+                        values.get(3)));
     }
 
     static String micros(Duration duration) {

@@ -39,8 +39,7 @@ final class FactoryRestart implements AutoCloseable {
         startLock.lock();
         try {
             if (isAllowed && !lifecycle.isRunning()) {
-                log.debug(
-                        "Restarting the Redis connection factory because locks need it during shutdown");
+                log.debug("Restarting the Redis connection factory because locks need it during shutdown");
                 hasStarted = true;
                 lifecycle.start();
             }

@@ -83,7 +83,8 @@ final class JedisAccess {
                 return copy;
             } catch (RuntimeException unavailable) {
                 log.warn(
-                        "Locks use the application's connection pool because Jedis could not start a" + " dedicated pool: {}",
+                        "Locks use the application's connection pool because Jedis could not start a"
+                                + " dedicated pool: {}",
                         unavailable.toString());
                 return null;
             }

@@ -133,7 +133,9 @@ final class LeaseScripts implements LeaseBatches {
                 releases.add(new LeaseRelease(granted, request.ticket()));
                 results.set(
                         i,
-                        CompletableFuture.failedFuture(new IllegalStateException("Only " + acknowledged + " of " + replicas + " replicas acknowledged the lease on " + granted + ", so it was released. See coordination.redis.wait-replicas.")));
+                        CompletableFuture.failedFuture(new IllegalStateException(
+                                "Only " + acknowledged + " of " + replicas + " replicas acknowledged the lease on "
+                                        + granted + ", so it was released. See coordination.redis.wait-replicas.")));
             }
         }
         release(releases).forEach(RedisDriver::await);

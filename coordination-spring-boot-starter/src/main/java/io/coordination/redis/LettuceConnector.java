@@ -122,7 +122,8 @@ final class LettuceConnector {
         pipeline.openPipeline();
         RedisAsyncCommands<byte[], byte[]> commands =
                 (RedisAsyncCommands<byte[], byte[]>) pipeline.getNativeConnection();
-        return new OpenConnection(commands.getStatefulConnection(), commands, () -> connectExecutor.execute(pipeline::close));
+        return new OpenConnection(
+                commands.getStatefulConnection(), commands, () -> connectExecutor.execute(pipeline::close));
     }
 
     private <T> CompletableFuture<T> openWithTimeout(Supplier<T> open, Consumer<T> closeIfLate) {

@@ -110,8 +110,7 @@ final class LettuceDriver implements RedisDriver {
                 open.commands() instanceof RedisAdvancedClusterAsyncCommands<byte[], byte[]> cluster
                         ? cluster.upstream().commands().info(section).stream()
                         : Stream.of(open.commands().info(section));
-        return replies.map(reply -> Converters.toProperties(await(open, reply)))
-                .toList();
+        return replies.map(reply -> Converters.toProperties(await(open, reply))).toList();
     }
 
     @Override
@@ -240,7 +239,9 @@ final class LettuceDriver implements RedisDriver {
         }
         RuntimeException translatedFailure =
                 failure instanceof RuntimeException thrown ? factory.translateExceptionIfPossible(thrown) : null;
-        return translatedFailure != null ? translatedFailure : new RedisSystemException("Redis call failed: " + failure, failure);
+        return translatedFailure != null
+                ? translatedFailure
+                : new RedisSystemException("Redis call failed: " + failure, failure);
     }
 
     private static Throwable cause(Throwable failure) {

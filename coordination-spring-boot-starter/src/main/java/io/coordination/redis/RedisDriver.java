@@ -43,7 +43,8 @@ interface RedisDriver extends AutoCloseable {
 
     static IllegalStateException replicaWaitUnsupported() {
         return new IllegalStateException(
-                "coordination.redis.wait-replicas requires Lettuce, which Spring Boot uses by default," + " and is not supported with Redis Cluster.");
+                "coordination.redis.wait-replicas requires Lettuce, which Spring Boot uses by default,"
+                        + " and is not supported with Redis Cluster.");
     }
 
     boolean isCluster();

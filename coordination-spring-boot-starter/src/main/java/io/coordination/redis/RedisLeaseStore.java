@@ -81,7 +81,10 @@ public final class RedisLeaseStore implements BlockingLeaseStore, AutoCloseable 
         scripts.ping();
         Eviction eviction = Eviction.of(connections.calls());
         return eviction.evictsLeases()
-                ? "Redis evicts leases when its memory is full, because its maxmemory-policy is " + eviction.policy() + ". Two instances can then hold the same lock." + " Set the policy to noeviction, or use a dedicated Redis for locks with" + " coordination.redis.connection-factory."
+                ? "Redis evicts leases when its memory is full, because its maxmemory-policy is " + eviction.policy()
+                        + ". Two instances can then hold the same lock."
+                        + " Set the policy to noeviction, or use a dedicated Redis for locks with"
+                        + " coordination.redis.connection-factory."
                 : null;
     }
 

@@ -63,7 +63,10 @@ public final class RedisMailbox implements Mailbox, SmartLifecycle {
                         redis,
                         prefix + address,
                         this::receive,
-                        failure -> log.info("Messages cannot currently be sent through Redis; direct links are not" + " affected: {}", failure))
+                        failure -> log.info(
+                                "Messages cannot currently be sent through Redis; direct links are not"
+                                        + " affected: {}",
+                                failure))
                 .start("coordination-mailbox");
     }
 

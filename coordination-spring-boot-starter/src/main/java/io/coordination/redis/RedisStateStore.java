@@ -116,8 +116,10 @@ public final class RedisStateStore implements SharedStateStore {
     private void failIfPossiblyEvicted(String machine, String key) {
         Eviction eviction = Eviction.of(redis);
         if (eviction.mayHaveEvictedStates()) {
-            throw new IllegalStateException(
-                    "Redis has no state for " + machine + " [" + key + "] and may have evicted it: its maxmemory-policy is " + eviction.policy() + ", and " + eviction.keys() + " keys have been evicted. Set the policy to noeviction and restore the missing" + " states. Then run CONFIG RESETSTAT to allow new states.");
+            throw new IllegalStateException("Redis has no state for " + machine + " [" + key
+                    + "] and may have evicted it: its maxmemory-policy is " + eviction.policy() + ", and "
+                    + eviction.keys() + " keys have been evicted. Set the policy to noeviction and restore the missing"
+                    + " states. Then run CONFIG RESETSTAT to allow new states.");
         }
     }
 

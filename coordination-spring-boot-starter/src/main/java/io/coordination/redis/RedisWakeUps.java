@@ -55,7 +55,8 @@ public final class RedisWakeUps implements WakeUps, SmartLifecycle, AutoCloseabl
                             channel,
                             wakeUps::received,
                             failure -> log.warn(
-                                    "Wake-ups from Redis are currently unavailable." + " Waiters may notice a free lock up to a second late: {}",
+                                    "Wake-ups from Redis are currently unavailable."
+                                            + " Waiters may notice a free lock up to a second late: {}",
                                     failure))
                     .start("coordination-wake-ups");
         }

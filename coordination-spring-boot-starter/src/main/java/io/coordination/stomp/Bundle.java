@@ -53,7 +53,8 @@ final class Bundle extends WireReader {
     }
 
     private static int maxEncodedSize(Frame frame) {
-        return MAX_HEADER_BYTES + (frame instanceof Message message ? message.body().length() : 0);
+        return MAX_HEADER_BYTES
+                + (frame instanceof Message message ? message.body().length() : 0);
     }
 
     /** The returned body is valid only until the writer is used again. */

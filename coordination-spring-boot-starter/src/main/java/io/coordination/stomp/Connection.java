@@ -179,7 +179,8 @@ final class Connection implements SocketLoop.Socket {
         } finally {
             writeLock.unlock();
         }
-        fail(new SocketTimeoutException("the remote end did not accept a message within " + Limits.SEND_TIMEOUT.toSeconds() + " s"));
+        fail(new SocketTimeoutException(
+                "the remote end did not accept a message within " + Limits.SEND_TIMEOUT.toSeconds() + " s"));
     }
 
     /**

@@ -45,7 +45,8 @@ interface Conversation {
     static BadInputException unsupportedVersion(String offered) {
         return new BadInputException(
                 Cause.VERSION,
-                "This instance supports STOMP " + VERSION + ", but the remote end uses \"" + Texts.truncate(offered, Limits.NAME_CHARACTERS) + "\".");
+                "This instance supports STOMP " + VERSION + ", but the remote end uses \""
+                        + Texts.truncate(offered, Limits.NAME_CHARACTERS) + "\".");
     }
 
     interface Listener {

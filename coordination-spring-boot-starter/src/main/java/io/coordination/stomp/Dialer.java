@@ -66,7 +66,8 @@ final class Dialer {
         } catch (IllegalArgumentException e) {
             reportFailure(
                     listener,
-                    "\"" + address + "\" is not a valid hub address: it must have the form ws://host:port or" + " wss://host:port. " + e.getMessage());
+                    "\"" + address + "\" is not a valid hub address: it must have the form ws://host:port or"
+                            + " wss://host:port. " + e.getMessage());
         }
     }
 
@@ -101,25 +102,36 @@ final class Dialer {
             return "there is no host named " + address.getHost() + " (" + address
                     + "): check the name in coordination.peers, and DNS.";
         } else if (failure instanceof SocketTimeoutException) {
-            return address + " did not respond within " + Limits.CONNECT_TIMEOUT.toSeconds() + " s: check that the instance is running and that no firewall blocks it.";
+            return address + " did not respond within " + Limits.CONNECT_TIMEOUT.toSeconds()
+                    + " s: check that the instance is running and that no firewall blocks it.";
         } else if (failure instanceof SSLException || isCutOff) {
-            return "the TLS connection to " + address + " failed: " + detail + ". Check that both instances use an SSL bundle that trusts the other's certificate, that" + " the certificate contains this host name, and that the port uses TLS.";
+            return "the TLS connection to " + address + " failed: " + detail
+                    + ". Check that both instances use an SSL bundle that trusts the other's certificate, that"
+                    + " the certificate contains this host name, and that the port uses TLS.";
         } else if (failure instanceof ConnectException) {
-            return "nothing is listening at " + address + ": check that the instance is running, and check its coordination.peers.port.";
+            return "nothing is listening at " + address
+                    + ": check that the instance is running, and check its coordination.peers.port.";
         }
-        return address + " did not respond like a hub: " + detail + ". Check that the port is the coordination.peers.port of an instance, and whether it expects" + " wss or ws.";
+        return address + " did not respond like a hub: " + detail
+                + ". Check that the port is the coordination.peers.port of an instance, and whether it expects"
+                + " wss or ws.";
     }
 
     private static String problem(URI address, int status) {
         String prefix = address + " responded with " + status;
         return switch (status) {
             case 401, 403 ->
-                prefix + ": a proxy or server in front of the hub requires credentials or rejects this client." + " Use the coordination.peers.port of the instance itself.";
+                prefix + ": a proxy or server in front of the hub requires credentials or rejects this client."
+                        + " Use the coordination.peers.port of the instance itself.";
             case 404 ->
-                prefix + ": there is no hub at this address. Check the path, and that the port is the" + " coordination.peers.port of the instance, not its server.port.";
-            case 503 -> prefix + ": the hub has reached its maximum number of links, or is stopping." + " The connection will be retried.";
+                prefix + ": there is no hub at this address. Check the path, and that the port is the"
+                        + " coordination.peers.port of the instance, not its server.port.";
+            case 503 ->
+                prefix + ": the hub has reached its maximum number of links, or is stopping."
+                        + " The connection will be retried.";
             default ->
-                prefix + " instead of a WebSocket upgrade: check that the port is the coordination.peers.port" + " of the instance, and whether it expects wss or ws.";
+                prefix + " instead of a WebSocket upgrade: check that the port is the coordination.peers.port"
+                        + " of the instance, and whether it expects wss or ws.";
         };
     }
 
@@ -195,7 +207,8 @@ final class Dialer {
             }
         }
 
-        private void handleResponse(HttpHead response, Connection established, ByteBuffer rest) throws BadInputException {
+        private void handleResponse(HttpHead response, Connection established, ByteBuffer rest)
+                throws BadInputException {
             int status = HttpUpgrade.status(response);
             if (status != SWITCHING_PROTOCOLS) {
                 abort(problem(target, status));
@@ -203,7 +216,8 @@ final class Dialer {
             }
             HttpUpgrade.validateResponse(response, key);
             if (!HttpUpgrade.isStomp(response)) {
-                abort(target + " is a WebSocket endpoint, but does not support STOMP " + Conversation.VERSION + ": check that the port is the coordination.peers.port of the instance.");
+                abort(target + " is a WebSocket endpoint, but does not support STOMP " + Conversation.VERSION
+                        + ": check that the port is the coordination.peers.port of the instance.");
             } else {
                 isFinished = true;
                 loop.cancel(this);

@@ -40,7 +40,8 @@ public final class DirectLinks implements DirectTransport {
         boolean isBareIpv6 = advertised.matches("[0-9a-fA-F]*:[0-9a-fA-F]*:[0-9a-fA-F:.]*");
         URI address = URI.create("//" + (isBareIpv6 ? "[" + advertised + "]" : advertised));
         if (address.getHost() == null || address.getPort() > MAX_PORT || !advertised.matches("[^/?#@]{1,260}")) {
-            throw new IllegalArgumentException("The advertised address must be a host, or host:port, but was \"" + advertised + "\".");
+            throw new IllegalArgumentException(
+                    "The advertised address must be a host, or host:port, but was \"" + advertised + "\".");
         }
         return address;
     }

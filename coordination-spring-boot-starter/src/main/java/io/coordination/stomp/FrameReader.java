@@ -143,7 +143,8 @@ final class FrameReader {
     private void append(byte octet) throws BadInputException {
         int limit = isAccepted ? Limits.HEAD_BYTES + Limits.BODY_BYTES + 1 : Limits.BYTES_BEFORE_ACCEPTANCE;
         if (size >= limit) {
-            throw new BadInputException(Cause.TOO_LARGE, "A frame has more than " + limit + " bytes" + acceptanceSuffix());
+            throw new BadInputException(
+                    Cause.TOO_LARGE, "A frame has more than " + limit + " bytes" + acceptanceSuffix());
         } else if (size == buffer.length) {
             buffer = Arrays.copyOf(buffer, 2 * size);
         }

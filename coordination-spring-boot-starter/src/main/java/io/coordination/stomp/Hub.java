@@ -68,7 +68,9 @@ final class Hub {
             }
         } catch (IOException e) {
             throw new LinkException(
-                    "Cannot listen for other instances on port " + address.getPort() + ": " + Texts.failure(e) + ". If another program or instance uses the port, set coordination.peers.port to a" + " free one.",
+                    "Cannot listen for other instances on port " + address.getPort() + ": " + Texts.failure(e)
+                            + ". If another program or instance uses the port, set coordination.peers.port to a"
+                            + " free one.",
                     e);
         }
     }
@@ -96,9 +98,7 @@ final class Hub {
             }
         } catch (IOException e) {
             if (server.isOpen()) {
-                LOG.warn(
-                        "An incoming connection could not be accepted: {}. Retrying in one second.",
-                        Texts.failure(e));
+                LOG.warn("An incoming connection could not be accepted: {}. Retrying in one second.", Texts.failure(e));
                 pause(key, ACCEPT_RETRY_DELAY);
             }
         }

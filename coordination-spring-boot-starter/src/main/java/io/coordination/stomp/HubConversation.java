@@ -97,7 +97,8 @@ final class HubConversation implements Conversation {
     static Duration heartBeat(StompFrame connect) throws BadInputException {
         String value = connect.header("heart-beat").orElse("0,0");
         if (!HEART_BEAT.matcher(value).matches()) {
-            throw BadInputException.malformed("The header heart-beat must be two numbers of milliseconds, such as 0,10000.");
+            throw BadInputException.malformed(
+                    "The header heart-beat must be two numbers of milliseconds, such as 0,10000.");
         }
         long requested = Long.parseLong(value.substring(value.indexOf(',') + 1));
         long minimum = Limits.MIN_HEART_BEAT.toMillis();
@@ -256,6 +257,8 @@ final class HubConversation implements Conversation {
         long messageId = messages.incrementAndGet();
         return List.of(message.with("subscription", subscription.id)
                 .with("message-id", messageId)
-                .with("ack", number == null ? Acknowledgements.id(messageId, subscription.lastDataNumber.get()) : number));
+                .with(
+                        "ack",
+                        number == null ? Acknowledgements.id(messageId, subscription.lastDataNumber.get()) : number));
     }
 }

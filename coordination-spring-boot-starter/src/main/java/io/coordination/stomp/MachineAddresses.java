@@ -57,7 +57,8 @@ record MachineAddresses(List<String> hosts) {
 
     /** Returns the hosts to register for a port bound to all addresses. The loopback address comes last. */
     List<String> toRegister() {
-        return Stream.concat(hosts.stream().limit(MAX_REGISTERED_HOSTS), Stream.of(LOOPBACK)).toList();
+        return Stream.concat(hosts.stream().limit(MAX_REGISTERED_HOSTS), Stream.of(LOOPBACK))
+                .toList();
     }
 
     /**

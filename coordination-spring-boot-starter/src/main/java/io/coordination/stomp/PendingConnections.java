@@ -30,7 +30,8 @@ final class PendingConnections {
             "more than " + Limits.PENDING_CONNECTIONS + " connections are waiting for authentication";
     private static final String TOO_LARGE =
             "unfinished TLS handshakes have sent more than " + Limits.TLS_HANDSHAKE_BYTES + " bytes";
-    private static final String ADVICE = ". If this continues, restrict access to coordination.peers.port to the instances.";
+    private static final String ADVICE =
+            ". If this continues, restrict access to coordination.peers.port to the instances.";
 
     /** @param source the remote address, or empty for a dialed connection */
     private record Pending(Connection connection, MeteredSocket socket, Optional<InetAddress> source, long since) {}
@@ -56,7 +57,8 @@ final class PendingConnections {
             return Duration.ZERO;
         }
         Pending next = nextToClose(snapshot);
-        Duration remaining = next.source.isEmpty() ? Limits.GRACE : Limits.GRACE.minusNanos(System.nanoTime() - next.since);
+        Duration remaining =
+                next.source.isEmpty() ? Limits.GRACE : Limits.GRACE.minusNanos(System.nanoTime() - next.since);
         if (remaining.compareTo(Duration.ZERO) <= 0) {
             return Duration.ZERO;
         }
@@ -81,7 +83,8 @@ final class PendingConnections {
     }
 
     private static Pending nextToClose(List<Pending> candidates) {
-        return candidates.get(indexToClose(candidates.stream().map(Pending::source).toList()));
+        return candidates.get(
+                indexToClose(candidates.stream().map(Pending::source).toList()));
     }
 
     /** @param sources the sources of the connections, oldest first */

@@ -48,7 +48,8 @@ final class SocketLoop implements Executor, AutoCloseable {
     private volatile boolean ended;
 
     // Guarded by its own monitor
-    private final PriorityQueue<Timer> timers = new PriorityQueue<>((first, second) -> Long.signum(first.dueAt - second.dueAt));
+    private final PriorityQueue<Timer> timers =
+            new PriorityQueue<>((first, second) -> Long.signum(first.dueAt - second.dueAt));
 
     // Confined to the loop thread
     private final ByteBuffer bytes = ByteBuffer.allocateDirect(READ_BYTES);

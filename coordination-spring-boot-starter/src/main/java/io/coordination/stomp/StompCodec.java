@@ -127,7 +127,8 @@ final class StompCodec {
 
     private static void requireMimeType(@Nullable String type) throws BadInputException {
         if (type != null && !MIME_TYPE.matcher(type).matches()) {
-            throw BadInputException.malformed("The content-type is not a valid MIME type: " + Texts.truncate(type, 100));
+            throw BadInputException.malformed(
+                    "The content-type is not a valid MIME type: " + Texts.truncate(type, 100));
         }
     }
 }

@@ -46,7 +46,8 @@ record StompFrame(StompCommand command, Map<String, String> headers, Body body) 
                 .orElseThrow(() ->
                         BadInputException.malformed("A " + command + " frame must have the header " + header + "."));
         if (value.isEmpty() || value.length() > Limits.NAME_CHARACTERS) {
-            throw BadInputException.malformed("The header " + header + " of a " + command + " frame must have 1 to " + Limits.NAME_CHARACTERS + " characters, but had " + value.length() + ".");
+            throw BadInputException.malformed("The header " + header + " of a " + command + " frame must have 1 to "
+                    + Limits.NAME_CHARACTERS + " characters, but had " + value.length() + ".");
         }
         return value;
     }

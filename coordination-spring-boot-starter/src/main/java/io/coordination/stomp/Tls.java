@@ -21,7 +21,9 @@ record Tls(SSLContext context, SslOptions options) {
                     "The SSL bundle of the links has no certificate for this instance. Configure its keystore.", null);
         } else if (bundle.getStores().getTrustStore() == null) {
             throw new LinkException(
-                    "The SSL bundle of the links does not specify which certificates it trusts, so a" + " certificate from any public authority would be accepted." + " Configure its truststore.",
+                    "The SSL bundle of the links does not specify which certificates it trusts, so a"
+                            + " certificate from any public authority would be accepted."
+                            + " Configure its truststore.",
                     null);
         }
         Tls tls = new Tls(bundle.createSslContext(), bundle.getOptions());
@@ -29,7 +31,8 @@ record Tls(SSLContext context, SslOptions options) {
             SSLEngine unused = tls.configure(tls.context.createSSLEngine(), true);
         } catch (IllegalArgumentException e) {
             throw new LinkException(
-                    "The SSL bundle of the links has a cipher or protocol that this JVM does not" + " support: " + e.getMessage(),
+                    "The SSL bundle of the links has a cipher or protocol that this JVM does not" + " support: "
+                            + e.getMessage(),
                     e);
         }
         return tls;

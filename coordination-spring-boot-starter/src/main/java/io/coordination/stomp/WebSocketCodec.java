@@ -113,7 +113,8 @@ final class WebSocketCodec {
             return 2;
         }
         int length = head.get(1) & SHORT_LENGTH;
-        int extendedLengthBytes = length == LENGTH_OF_TWO_BYTES ? Short.BYTES : length == LENGTH_OF_EIGHT_BYTES ? Long.BYTES : 0;
+        int extendedLengthBytes =
+                length == LENGTH_OF_TWO_BYTES ? Short.BYTES : length == LENGTH_OF_EIGHT_BYTES ? Long.BYTES : 0;
         return 2 + extendedLengthBytes + ((head.get(1) & MASKED) == 0 ? 0 : Integer.BYTES);
     }
 
@@ -193,7 +194,9 @@ final class WebSocketCodec {
                 listener.closed(closeReason(payload));
             }
         } else if (isLast) {
-            requireUtf8(messageOpcode == BINARY || partialCharacter.position() == 0, "a text message ends in the middle of a character");
+            requireUtf8(
+                    messageOpcode == BINARY || partialCharacter.position() == 0,
+                    "a text message ends in the middle of a character");
             messageOpcode = 0;
         }
     }

@@ -32,7 +32,8 @@ record Example(String page, long line, String language, String text) {
             Matcher fences = FENCES.matcher(text);
             while (fences.find()) {
                 if (fences.group(1) == null && fences.group(2).equals(language)) {
-                    long precedingLines = text.substring(0, fences.start(3)).lines().count();
+                    long precedingLines =
+                            text.substring(0, fences.start(3)).lines().count();
                     String path = PROJECT.relativize(page).toString();
                     examples.add(new Example(path, precedingLines + 1, language, fences.group(3)));
                 }

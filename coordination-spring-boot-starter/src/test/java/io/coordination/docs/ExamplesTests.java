@@ -55,7 +55,8 @@ class ExamplesTests {
         List<Example> examples = Example.findAll("java");
         assertThat(compile(examples.stream().map(ExampleClass::new).toList(), classes))
                 .isEmpty();
-        return examples.stream().map(example -> DynamicTest.dynamicTest(example.location(0), () -> run(example, classes)));
+        return examples.stream()
+                .map(example -> DynamicTest.dynamicTest(example.location(0), () -> run(example, classes)));
     }
 
     private static void run(Example example, Path classes) throws Exception {
@@ -79,7 +80,8 @@ class ExamplesTests {
                             call(method, context);
                         }
                         List<String> calls = context.getBean(Surroundings.Shop.class).done;
-                        SHOP_CALL.matcher(example.text())
+                        SHOP_CALL
+                                .matcher(example.text())
                                 .results()
                                 .forEach(shopCall -> await().untilAsserted(() ->
                                         assertThat(calls).anyMatch(line -> line.startsWith(shopCall.group(1)))));

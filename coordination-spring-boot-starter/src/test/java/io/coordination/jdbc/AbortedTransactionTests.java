@@ -54,12 +54,14 @@ class AbortedTransactionTests {
             .transition(
                     "open",
                     "paid",
-                    transition -> transition.on("pay")
+                    transition -> transition
+                            .on("pay")
                             .then("charge", context -> charged.incrementAndGet(), context -> charged.decrementAndGet()))
             .transition(
                     "open",
                     "paid",
-                    transition -> transition.on("pay later")
+                    transition -> transition
+                            .on("pay later")
                             .then("charge", context -> charge())
                             .recover(Duration.ofHours(1), context -> charged.decrementAndGet()))
             .build();

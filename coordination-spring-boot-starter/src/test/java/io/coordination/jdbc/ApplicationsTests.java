@@ -51,7 +51,9 @@ class ApplicationsTests {
     private List<Boolean> sellInBoth(String prefix, String omittedColumn) throws Exception {
         for (String script : List.of(LockTable.SCRIPT, FenceTable.SCRIPT, StateTable.SCRIPT)) {
             RealDatabase.run(
-                    dataSource, script, sql -> sql.replace("coordination_", prefix).replace(omittedColumn, ""));
+                    dataSource,
+                    script,
+                    sql -> sql.replace("coordination_", prefix).replace(omittedColumn, ""));
         }
         return List.of(
                 canLock(prefix, "shop", 1) && canLock(prefix, "bar", 2),
@@ -60,8 +62,8 @@ class ApplicationsTests {
     }
 
     private boolean canLock(String prefix, String application, long ticket) throws Exception {
-        JdbcLeaseStore store =
-                new JdbcLeaseStore(dataSource, new LockTable(prefix + "lock", application), Duration.ofSeconds(30), null);
+        JdbcLeaseStore store = new JdbcLeaseStore(
+                dataSource, new LockTable(prefix + "lock", application), Duration.ofSeconds(30), null);
         ProcessId self = new ProcessId(application, 1);
         LeaseRequest request = new LeaseRequest(
                 seat, new Ticket(ticket, self), Duration.ofHours(1), new Holder(self, "test"), new Moment(0, 0));
@@ -74,7 +76,8 @@ class ApplicationsTests {
     private boolean canWrite(String prefix, String application, long token) {
         JdbcFencingGuard guard = new JdbcFencingGuard(dataSource, new FenceTable(prefix + "fence", application));
         try {
-            TransactionScenario.transaction(dataSource).executeWithoutResult(status -> guard.check(seat, new FencingToken(token)));
+            TransactionScenario.transaction(dataSource)
+                    .executeWithoutResult(status -> guard.check(seat, new FencingToken(token)));
             return true;
         } catch (StaleTokenException stale) {
             return false;
@@ -83,7 +86,8 @@ class ApplicationsTests {
 
     private boolean canChangeState(String prefix, String application) throws Exception {
         try (StateManagers managers = StateManagers.create()) {
-            return new SharedStates(managers, new JdbcStateStore(dataSource, new StateTable(prefix + "state", application)))
+            return new SharedStates(
+                            managers, new JdbcStateStore(dataSource, new StateTable(prefix + "state", application)))
                     .of(CallersTransactionTests.ORDER, seat.key())
                     .fire("pay")
                     .isDone();

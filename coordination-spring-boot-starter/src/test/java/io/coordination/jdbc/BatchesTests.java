@@ -51,7 +51,8 @@ class BatchesTests {
                 .toList();
         assertThat(joinAll(store.batches.acquire(otherRequests))).hasOnlyElementsOfType(AcquireAnswer.Granted.class);
         List<LeaseRequest> ownRequests = requests(LeaseBatches.MAXIMUM_SIZE, "a");
-        List<Boolean> free = ownRequests.stream().map(request -> !isHeldByOther(request)).toList();
+        List<Boolean> free =
+                ownRequests.stream().map(request -> !isHeldByOther(request)).toList();
 
         assertThat(joinAll(store.batches.acquire(ownRequests)))
                 .map(AcquireAnswer.Granted.class::isInstance)
@@ -107,13 +108,14 @@ class BatchesTests {
             List<LeaseRequest> descending = new ArrayList<>(requests(100, "b"));
             Collections.reverse(descending);
 
-            List<Resource> granted = runConcurrently(Stream.of(ascending, descending).<Callable<List<Resource>>>map(requests -> () -> {
-                List<AcquireAnswer> answers = joinAll(store.batches.acquire(requests));
-                return IntStream.range(0, 100)
-                        .filter(i -> answers.get(i) instanceof AcquireAnswer.Granted)
-                        .mapToObj(i -> requests.get(i).resource())
-                        .toList();
-            }));
+            List<Resource> granted =
+                    runConcurrently(Stream.of(ascending, descending).<Callable<List<Resource>>>map(requests -> () -> {
+                        List<AcquireAnswer> answers = joinAll(store.batches.acquire(requests));
+                        return IntStream.range(0, 100)
+                                .filter(i -> answers.get(i) instanceof AcquireAnswer.Granted)
+                                .mapToObj(i -> requests.get(i).resource())
+                                .toList();
+                    }));
 
             assertThat(granted).hasSize(100).doesNotHaveDuplicates();
             runConcurrently(Stream.of(ascending, descending)

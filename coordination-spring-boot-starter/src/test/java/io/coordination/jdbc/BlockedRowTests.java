@@ -48,8 +48,8 @@ class BlockedRowTests {
 
             assertOnlyTheFourthFails(batches.renew(held));
             assertOnlyTheFourthFails(batches.acquire(held));
-            assertOnlyTheFourthFails(
-                    batches.release(held.stream().map(LeaseStoreFixture::releaseOf).toList()));
+            assertOnlyTheFourthFails(batches.release(
+                    held.stream().map(LeaseStoreFixture::releaseOf).toList()));
 
             operator.rollback();
             assertThat(batches.renew(held))

@@ -167,7 +167,8 @@ class CallersTransactionTests {
         }
         // Spring only logs exceptions thrown after a transaction completes, so verify that every check ran
         assertThat(checked).containsExactly(TransactionScenario.values());
-        assertThat(notHeld).containsExactly(TransactionScenario.WITHOUT_A_TRANSACTION, TransactionScenario.AFTER_ITS_COMPLETION);
+        assertThat(notHeld)
+                .containsExactly(TransactionScenario.WITHOUT_A_TRANSACTION, TransactionScenario.AFTER_ITS_COMPLETION);
     }
 
     private void execute(Operation<Boolean> operation) {
@@ -185,7 +186,8 @@ class CallersTransactionTests {
         TransactionScenario.transaction(dataSource).executeWithoutResult(status -> {
             AtomicStateManager<String, String> order = states.of(ORDER, key);
             Object unused = order.watch((before, now) -> TransactionScenario.transaction(dataSource)
-                    .executeWithoutResult(innerStatus -> jdbc.update("insert into sale (seat, token) values (?, 1)", key)));
+                    .executeWithoutResult(
+                            innerStatus -> jdbc.update("insert into sale (seat, token) values (?, 1)", key)));
             pay(order);
         });
         assertThat(rowExists("sale where seat = ?", key)).isTrue();
@@ -403,13 +405,17 @@ class CallersTransactionTests {
                 TransitionBuilder.Work<String, String> charge, TransitionBuilder.Work<String, String> refund) {
             return StateDefinition.<String, String>named("charged order")
                     .initial("new")
-                    .transition("new", "paid", transition -> transition.on("pay").then("charge", charge, refund))
+                    .transition(
+                            "new", "paid", transition -> transition.on("pay").then("charge", charge, refund))
                     .transition(
                             "new",
                             "failed",
-                            transition -> transition.on("fail").then("charge", charge, refund).then("print", context -> {
-                                throw new IllegalStateException("no paper");
-                            }))
+                            transition -> transition
+                                    .on("fail")
+                                    .then("charge", charge, refund)
+                                    .then("print", context -> {
+                                        throw new IllegalStateException("no paper");
+                                    }))
                     .build();
         }
 
@@ -431,8 +437,8 @@ class CallersTransactionTests {
 
     private void refund(String key) {
         TransactionScenario.transaction(dataSource)
-                .executeWithoutResult(
-                        innerStatus -> new JdbcTemplate(dataSource).update("insert into sale (seat, token) values (?, 1)", key));
+                .executeWithoutResult(innerStatus ->
+                        new JdbcTemplate(dataSource).update("insert into sale (seat, token) values (?, 1)", key));
     }
 
     private boolean rowExists(String rows, String key) {

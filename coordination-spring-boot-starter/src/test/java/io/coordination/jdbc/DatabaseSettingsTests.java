@@ -109,7 +109,8 @@ class DatabaseSettingsTests {
 
     @Test
     void h2OracleModeSupportsEverythingExceptLocks() throws Exception {
-        assertEverythingExceptLocksWorks(new DriverManagerDataSource("jdbc:h2:mem:empty-texts;DB_CLOSE_DELAY=-1;MODE=Oracle"));
+        assertEverythingExceptLocksWorks(
+                new DriverManagerDataSource("jdbc:h2:mem:empty-texts;DB_CLOSE_DELAY=-1;MODE=Oracle"));
     }
 
     @Test
@@ -183,10 +184,11 @@ class DatabaseSettingsTests {
     private void assertStaleTokensAreRejected(DataSource dataSource) {
         JdbcFencingGuard guard = new JdbcFencingGuard(dataSource);
         for (int token : new int[] {8, 9, 9}) {
-            TransactionScenario.transaction(dataSource).executeWithoutResult(status -> guard.check(seat, new FencingToken(token)));
+            TransactionScenario.transaction(dataSource)
+                    .executeWithoutResult(status -> guard.check(seat, new FencingToken(token)));
         }
-        assertThatThrownBy(() ->
-                        TransactionScenario.transaction(dataSource).executeWithoutResult(status -> guard.check(seat, new FencingToken(8))))
+        assertThatThrownBy(() -> TransactionScenario.transaction(dataSource)
+                        .executeWithoutResult(status -> guard.check(seat, new FencingToken(8))))
                 .isInstanceOf(StaleTokenException.class);
     }
 

@@ -87,7 +87,9 @@ class DedicatedConnectionsTests {
 
     static Stream<Named<Function<DedicatedConnectionsTests, DataSource>>> pools() {
         return Stream.of(
-                Named.of("HikariCP with init SQL", test -> test.hikari(pool -> pool.setConnectionInitSql(SET_SEARCH_PATH))),
+                Named.of(
+                        "HikariCP with init SQL",
+                        test -> test.hikari(pool -> pool.setConnectionInitSql(SET_SEARCH_PATH))),
                 Named.of(
                         "HikariCP with a schema, without auto-commit",
                         test -> test.hikari(pool -> {
@@ -132,7 +134,8 @@ class DedicatedConnectionsTests {
     @ValueSource(strings = {"setter", "provider", "getter"})
     void newCredentialsAreUsedAfterRotation(String mechanism, CapturedOutput output) throws Exception {
         AtomicReference<String> current = new AtomicReference<>(user);
-        HikariDataSource pool = configured(mechanism.equals("getter") ? new RotatingPool(current) : new HikariDataSource());
+        HikariDataSource pool =
+                configured(mechanism.equals("getter") ? new RotatingPool(current) : new HikariDataSource());
         pool.setSchema("hidden");
         if (mechanism.equals("provider")) {
             pool.setCredentialsProvider(() -> Credentials.of(current.get(), "secret"));

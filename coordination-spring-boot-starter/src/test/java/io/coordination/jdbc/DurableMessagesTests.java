@@ -162,7 +162,8 @@ class DurableMessagesTests {
         CrossInstanceSynchronizer messages = instance("box-a");
         List<String> payloads =
                 IntStream.range(0, 100).mapToObj(number -> "word " + number).toList();
-        TransactionScenario.transaction(data).executeWithoutResult(status -> payloads.forEach(payload -> messages.tryPublish(TOPIC, payload)));
+        TransactionScenario.transaction(data)
+                .executeWithoutResult(status -> payloads.forEach(payload -> messages.tryPublish(TOPIC, payload)));
 
         messages.finish().toCompletableFuture().join();
         messages.close();
@@ -178,11 +179,12 @@ class DurableMessagesTests {
         TransactionTemplate inner = TransactionScenario.transaction(data);
         inner.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
 
-        CompletableFuture<MessageId> last = TransactionScenario.transaction(data).execute(status -> {
-            CompletableFuture<MessageId> outer = publish(messages, "written first");
-            inner.executeWithoutResult(innerStatus -> publish(messages, "committed first"));
-            return outer;
-        });
+        CompletableFuture<MessageId> last = TransactionScenario.transaction(data)
+                .execute(status -> {
+                    CompletableFuture<MessageId> outer = publish(messages, "written first");
+                    inner.executeWithoutResult(innerStatus -> publish(messages, "committed first"));
+                    return outer;
+                });
 
         last.join();
         assertThat(handled).containsExactly("committed first", "written first");
@@ -216,7 +218,8 @@ class DurableMessagesTests {
         CrossInstanceSynchronizer first = instance("box-a");
         List<String> payloads =
                 IntStream.range(0, 100).mapToObj(number -> "word " + number).toList();
-        TransactionScenario.transaction(data).executeWithoutResult(status -> payloads.forEach(payload -> publish(first, payload)));
+        TransactionScenario.transaction(data)
+                .executeWithoutResult(status -> payloads.forEach(payload -> publish(first, payload)));
 
         Resource firstLock = Resource.of("coordination-outbox", "box-a/1");
         await().until(() -> locks.status(firstLock).map(LockStatus::held).isPresent());

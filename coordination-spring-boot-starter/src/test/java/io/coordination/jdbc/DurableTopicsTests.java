@@ -2,9 +2,9 @@ package io.coordination.jdbc;
 
 import static io.coordination.jdbc.DurableInstances.TOPIC;
 import static io.coordination.jdbc.DurableInstances.eventually;
-import static io.coordination.jdbc.DurableInstances.perInstanceSubscriber;
 import static io.coordination.jdbc.DurableInstances.oncePerApplicationSubscriber;
 import static io.coordination.jdbc.DurableInstances.orders;
+import static io.coordination.jdbc.DurableInstances.perInstanceSubscriber;
 import static io.coordination.jdbc.DurableInstances.withAttempts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
@@ -123,8 +123,8 @@ class DurableTopicsTests {
     @Test
     void restartedInstanceWithInboxCatchesUpWithoutDuplicates() {
         Subscriber<String> counting = mails().withOptions(SubscriberOptions.defaults()
-                .withInbox(
-                        new JdbcInbox(shop.dataSource, new JdbcTransactionManager(shop.dataSource), "a of " + shop.application)));
+                .withInbox(new JdbcInbox(
+                        shop.dataSource, new JdbcTransactionManager(shop.dataSource), "a of " + shop.application)));
         Instance other = shop.start("b", perInstanceSubscriber("mails", message -> {}));
         Instance before = shop.start("a", counting);
         other.publish("first");
@@ -148,7 +148,9 @@ class DurableTopicsTests {
         shop.start("other", perInstanceSubscriber("mails", message -> receivedByOther.add(message.payload())));
         failing.publish("order");
         shop.awaitEmptyTables();
-        assertThat(failing.keptDeadLetters().letters()).isEqualTo(shop.deadLetters).hasSize(1);
+        assertThat(failing.keptDeadLetters().letters())
+                .isEqualTo(shop.deadLetters)
+                .hasSize(1);
         failing.close();
 
         KeptDeadLetters kept = shop.start("new", mails()).keptDeadLetters();
@@ -172,7 +174,8 @@ class DurableTopicsTests {
         shop.cluster = "staging";
         List<String> stagingMessages = new CopyOnWriteArrayList<>();
 
-        Instance staging = shop.start("web", perInstanceSubscriber("mails", message -> stagingMessages.add(message.payload())));
+        Instance staging =
+                shop.start("web", perInstanceSubscriber("mails", message -> stagingMessages.add(message.payload())));
         staging.publish("of staging");
         eventually(() -> assertThat(stagingMessages).isNotEmpty());
         shop.cluster = "production";
@@ -197,7 +200,8 @@ class DurableTopicsTests {
                 .mapToObj(number -> new MessageId(sender, number))
                 .toList();
         assertThat(legacyOutbox.claim(rows.subList(0, 10), owner, ids)).hasSize(10);
-        Instance first = shop.start("first", mails(), oncePerApplicationSubscriber("shipping", message -> shop.ship(message.payload())));
+        Instance first = shop.start(
+                "first", mails(), oncePerApplicationSubscriber("shipping", message -> shop.ship(message.payload())));
 
         // The broadcast of the message also arrives, before or after the takeover
         for (int attempt = 0; attempt < 2; attempt++) {
@@ -216,8 +220,8 @@ class DurableTopicsTests {
         ProcessId newOwner = new ProcessId("old", 1);
         MessageId id = new MessageId(new ProcessId("old", 1L << 62 | 1), 1);
         legacyOutbox.add(owner, TOPIC, text("order"));
-        try (JdbcDurableStore tables =
-                new JdbcDurableStore(new JdbcOutbox(shop.dataSource, shop.table, shop.cluster), shop.cluster, () -> null)) {
+        try (JdbcDurableStore tables = new JdbcDurableStore(
+                new JdbcOutbox(shop.dataSource, shop.table, shop.cluster), shop.cluster, () -> null)) {
             TopicLog log = tables.store().log();
             log.adopt(owner, Set.of());
             log.adopt(owner, Set.of());

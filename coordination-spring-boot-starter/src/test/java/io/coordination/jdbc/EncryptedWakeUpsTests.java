@@ -88,7 +88,9 @@ class EncryptedWakeUpsTests {
         holder.release(held);
         assertWoken(first);
 
-        Awaitility.await().atMost(TIMEOUT).until(() -> second.store.acquire(liveWaiter) instanceof AcquireAnswer.Granted);
+        Awaitility.await()
+                .atMost(TIMEOUT)
+                .until(() -> second.store.acquire(liveWaiter) instanceof AcquireAnswer.Granted);
 
         assertWoken(holder, first, second);
         assertRevealNothing(notifications(), 3);
@@ -102,7 +104,9 @@ class EncryptedWakeUpsTests {
         first.store.batches().acquire(permits.stream().map(first::request).toList());
         assertThat(holder.wakeUps()).containsExactlyInAnyOrderElementsOf(permits);
 
-        holder.store.batches().release(held.stream().map(LeaseStoreFixture::releaseOf).toList());
+        holder.store
+                .batches()
+                .release(held.stream().map(LeaseStoreFixture::releaseOf).toList());
 
         assertThat(first.wakeUps()).containsExactlyInAnyOrderElementsOf(permits);
         assertRevealNothing(notifications(), 4);
@@ -244,8 +248,9 @@ class EncryptedWakeUpsTests {
                     .atMost(TIMEOUT)
                     .pollInterval(Duration.ofMillis(5))
                     .until(() -> received.contains(end));
-            List<Resource> wakeUps =
-                    received.stream().filter(each -> !each.name().equals("marker")).toList();
+            List<Resource> wakeUps = received.stream()
+                    .filter(each -> !each.name().equals("marker"))
+                    .toList();
             received.clear();
             return wakeUps;
         }

@@ -106,7 +106,8 @@ class FallbackMailboxTests {
         PostgresWakeUps behindPooler = listen(withoutNotifications());
         Instance direct = instance(listen(withNotifications()));
         Instance pooled = instance(behindPooler);
-        Instance withoutDriver = new Instance(FallbackMailbox.withoutListening(database, table, TIMEOUT, this::createTable));
+        Instance withoutDriver =
+                new Instance(FallbackMailbox.withoutListening(database, table, TIMEOUT, this::createTable));
         awaitListening(direct);
         awaitReceiving(behindPooler, false);
         pooled.polled();

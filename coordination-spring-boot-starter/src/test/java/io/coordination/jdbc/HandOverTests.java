@@ -40,7 +40,9 @@ class HandOverTests {
     void queueUp() throws Exception {
         acquire(holder);
         assertAllBusy(waiters);
-        assertThat(fixture.wakeUps()).as("the holder is notified of the first waiter").containsExactly(wakeUpOf(holder));
+        assertThat(fixture.wakeUps())
+                .as("the holder is notified of the first waiter")
+                .containsExactly(wakeUpOf(holder));
     }
 
     @AfterEach
@@ -78,7 +80,8 @@ class HandOverTests {
 
     @Test
     void deadWaitersDelayTheOthersOnlyOnce() throws Exception {
-        List<LeaseRequest> liveWaiters = Stream.of(1, 3, 5, 7, 9).map(waiters::get).toList();
+        List<LeaseRequest> liveWaiters =
+                Stream.of(1, 3, 5, 7, 9).map(waiters::get).toList();
         release(holder);
         assertThat(fixture.wakeUps()).containsExactly(wakeUpOf(waiters.get(0)));
 

@@ -107,10 +107,12 @@ final class LeaseStoreFixture {
                     .usePooling()
                     .build();
             RedisConnectionFactory client = switch (kind) {
-                case JEDIS -> new JedisConnectionFactory(RealRedis.connections().getStandaloneConfiguration(), longTimeouts);
+                case JEDIS ->
+                    new JedisConnectionFactory(RealRedis.connections().getStandaloneConfiguration(), longTimeouts);
                 case REDIS_CLUSTER -> RealRedis.cluster().connections();
                 case JEDIS_CLUSTER ->
-                    new JedisConnectionFactory(RealRedis.cluster().connections().getClusterConfiguration(), longTimeouts);
+                    new JedisConnectionFactory(
+                            RealRedis.cluster().connections().getClusterConfiguration(), longTimeouts);
                 default -> RealRedis.connections();
             };
             ((SmartLifecycle) client).start();

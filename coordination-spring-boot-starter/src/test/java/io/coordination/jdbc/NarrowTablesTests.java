@@ -66,7 +66,8 @@ class NarrowTablesTests {
         long token = 9;
         for (Resource city : CITIES) {
             long lower = token--;
-            TransactionScenario.transaction(data).executeWithoutResult(status -> guard.check(city, new FencingToken(lower)));
+            TransactionScenario.transaction(data)
+                    .executeWithoutResult(status -> guard.check(city, new FencingToken(lower)));
         }
         assertThat(new JdbcTemplate(data).queryForList("select token from narrow_fence", Long.class))
                 .containsExactlyInAnyOrder(9L, 8L);

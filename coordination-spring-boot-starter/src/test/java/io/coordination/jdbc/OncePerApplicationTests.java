@@ -2,9 +2,9 @@ package io.coordination.jdbc;
 
 import static io.coordination.jdbc.DurableInstances.byKey;
 import static io.coordination.jdbc.DurableInstances.eventually;
-import static io.coordination.jdbc.DurableInstances.perInstanceSubscriber;
 import static io.coordination.jdbc.DurableInstances.oncePerApplicationSubscriber;
 import static io.coordination.jdbc.DurableInstances.orders;
+import static io.coordination.jdbc.DurableInstances.perInstanceSubscriber;
 import static io.coordination.jdbc.DurableInstances.withAttempts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
@@ -139,13 +139,14 @@ class OncePerApplicationTests {
     @Test
     void failingMessageIsRolledBackAndBlocksOnlyItsKey() {
         AtomicBoolean isDown = new AtomicBoolean(true);
-        Instance instance = shop.start("a", withAttempts(Integer.MAX_VALUE, oncePerApplicationSubscriber("shipping", message -> {
-            shop.ship(message.payload());
-            if (isDown.get() && message.payload().startsWith("k0")) {
-                throw new IOException("The carrier is not responding.");
-            }
-            handled.add(message.payload());
-        })));
+        Instance instance =
+                shop.start("a", withAttempts(Integer.MAX_VALUE, oncePerApplicationSubscriber("shipping", message -> {
+                    shop.ship(message.payload());
+                    if (isDown.get() && message.payload().startsWith("k0")) {
+                        throw new IOException("The carrier is not responding.");
+                    }
+                    handled.add(message.payload());
+                })));
         List<String> stuck = orders(300, 1);
 
         shop.sell(instance, stuck);
@@ -212,7 +213,9 @@ class OncePerApplicationTests {
     void networkTimeoutExceedsListenerTimeout() {
         List<Integer> timeouts = new CopyOnWriteArrayList<>();
         Instance instance = shop.start(
-                "a", oncePerApplicationSubscriber("shipping", message -> timeouts.add(shop.jdbc.execute(Connection::getNetworkTimeout))));
+                "a",
+                oncePerApplicationSubscriber(
+                        "shipping", message -> timeouts.add(shop.jdbc.execute(Connection::getNetworkTimeout))));
 
         shop.sell(instance, orders(2, 1));
 
@@ -241,7 +244,10 @@ class OncePerApplicationTests {
         assertThat(List.of(web.redeliver(first), web.redeliver(first))).containsExactly(true, false);
         assertThat(web.discard(byAttempts.get(2).get(1).id())).isTrue();
         List<String> otherListenerMessages = new CopyOnWriteArrayList<>();
-        shop.start("new", shipping(), perInstanceSubscriber("mails", message -> otherListenerMessages.add(message.payload())));
+        shop.start(
+                "new",
+                shipping(),
+                perInstanceSubscriber("mails", message -> otherListenerMessages.add(message.payload())));
 
         shop.awaitEmptyTables();
         assertThat(shop.shipments()).containsExactly("k 1");

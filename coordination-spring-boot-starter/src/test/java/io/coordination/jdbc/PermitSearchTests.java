@@ -100,7 +100,8 @@ class PermitSearchTests {
         fixture.store.acquire(served);
 
         fixture.batches
-                .release(List.of(LeaseStoreFixture.releaseOf(earlier), LeaseStoreFixture.releaseOf(served.only(FIRST.plus(1)))))
+                .release(List.of(
+                        LeaseStoreFixture.releaseOf(earlier), LeaseStoreFixture.releaseOf(served.only(FIRST.plus(1)))))
                 .forEach(CompletableFuture::join);
 
         assertThat(fixture.store.renew(served)).isInstanceOf(RenewAnswer.Renewed.class);

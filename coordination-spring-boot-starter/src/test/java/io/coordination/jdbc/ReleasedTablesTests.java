@@ -52,10 +52,13 @@ class ReleasedTablesTests {
         released.forEach((name, releasedColumn) -> {
             Column currentColumn = current.get(name);
             if (currentColumn == null) {
-                problems.add("The column `" + name + "` of " + release + " has been removed, but stored data and running instances need it." + " Keep it in the script.");
-            } else if (!currentColumn.type().equals(releasedColumn.type()) || currentColumn.length() < releasedColumn.length()) {
-                problems.add("The column `" + name + "` is " + currentColumn + " and no longer " + releasedColumn + " as in " + release
-                        + ". Keep its type and its length.");
+                problems.add("The column `" + name + "` of " + release
+                        + " has been removed, but stored data and running instances need it."
+                        + " Keep it in the script.");
+            } else if (!currentColumn.type().equals(releasedColumn.type())
+                    || currentColumn.length() < releasedColumn.length()) {
+                problems.add("The column `" + name + "` is " + currentColumn + " and no longer " + releasedColumn
+                        + " as in " + release + ". Keep its type and its length.");
             }
         });
         current.forEach((name, currentColumn) -> {

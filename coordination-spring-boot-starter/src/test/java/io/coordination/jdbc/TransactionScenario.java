@@ -127,7 +127,8 @@ enum TransactionScenario {
 
     private static void runWithSynchronization(DataSource dataSource, TransactionSynchronization synchronization) {
         transaction(dataSource)
-                .executeWithoutResult(status -> TransactionSynchronizationManager.registerSynchronization(synchronization));
+                .executeWithoutResult(
+                        status -> TransactionSynchronizationManager.registerSynchronization(synchronization));
     }
 
     /** Leaves a PostgreSQL transaction in the aborted state. */

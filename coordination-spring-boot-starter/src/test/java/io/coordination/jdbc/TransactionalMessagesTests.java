@@ -170,13 +170,17 @@ class TransactionalMessagesTests {
     @Test
     void waitingBeforeOwnCommitFails() {
         mayHandle.countDown();
-        CompletableFuture<MessageId> stage = TransactionScenario.transaction(data).execute(status -> {
-            CompletableFuture<MessageId> pending = publish("too early");
-            assertThatIllegalStateException().isThrownBy(pending::join).withMessageContaining("Wait after the commit");
-            assertThatIllegalStateException()
-                    .isThrownBy(() -> pending.thenApply(MessageId::number).get());
-            return pending;
-        });
+        CompletableFuture<MessageId> stage = TransactionScenario.transaction(data)
+                .execute(status -> {
+                    CompletableFuture<MessageId> pending = publish("too early");
+                    assertThatIllegalStateException()
+                            .isThrownBy(pending::join)
+                            .withMessageContaining("Wait after the commit");
+                    assertThatIllegalStateException()
+                            .isThrownBy(
+                                    () -> pending.thenApply(MessageId::number).get());
+                    return pending;
+                });
         assertThat(stage.join().sender()).isEqualTo(new ProcessId("box-a", 1));
     }
 

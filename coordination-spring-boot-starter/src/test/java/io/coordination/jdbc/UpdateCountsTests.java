@@ -48,10 +48,11 @@ class UpdateCountsTests {
     void holderCanWriteTwiceWithSameToken() {
         JdbcFencingGuard guard = new JdbcFencingGuard(data);
         for (int i = 0; i < 2; i++) {
-            TransactionScenario.transaction(data).executeWithoutResult(status -> guard.check(seat, new FencingToken(9)));
+            TransactionScenario.transaction(data)
+                    .executeWithoutResult(status -> guard.check(seat, new FencingToken(9)));
         }
-        assertThatThrownBy(() ->
-                        TransactionScenario.transaction(data).executeWithoutResult(status -> guard.check(seat, new FencingToken(8))))
+        assertThatThrownBy(() -> TransactionScenario.transaction(data)
+                        .executeWithoutResult(status -> guard.check(seat, new FencingToken(8))))
                 .isInstanceOf(StaleTokenException.class);
     }
 

@@ -94,7 +94,8 @@ abstract class BeginningCases extends Scenario {
 
         cluster.awaitAllClosed();
         assertThat(script.undos).hasSize(1);
-        assertThat(orders).allMatch(nextOrder -> tickets(nextOrder) + undos(nextOrder).size() == 1);
+        assertThat(orders)
+                .allMatch(nextOrder -> tickets(nextOrder) + undos(nextOrder).size() == 1);
     }
 
     @OnEachDatabase

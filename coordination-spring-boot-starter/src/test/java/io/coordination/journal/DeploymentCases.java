@@ -20,7 +20,8 @@ abstract class DeploymentCases extends Scenario {
     /** The order type of another application version. */
     record NumberedOrder(long id) {}
 
-    private <A> DurableOperationBuilder<A, Receipt> define(Instance instance, String operationName, Class<A> argumentType) {
+    private <A> DurableOperationBuilder<A, Receipt> define(
+            Instance instance, String operationName, Class<A> argumentType) {
         return instance.durable
                 .define(operationName, argumentType, Receipt.class)
                 .rollback((argument, context) ->

@@ -92,7 +92,8 @@ abstract class LockCases extends Scenario {
     void rollbackAcquiresAllLocksOfTheOperation(Database database) {
         use(database);
         crashUnderLock(new Order(order.id(), List.of("a" + seat.key(), seat.key())));
-        BlockedCall<Object> next = holdAt("survivor refunds", Executors.callable(() -> survivor.shop.work(order.seats())));
+        BlockedCall<Object> next =
+                holdAt("survivor refunds", Executors.callable(() -> survivor.shop.work(order.seats())));
 
         assertThat(cluster.count("coordination_lock where owner like 'survivor%'"))
                 .isEqualTo(2);

@@ -26,7 +26,9 @@ public final class Program {
         return candidates(names)
                 .filter(Files::isExecutable)
                 .findFirst()
-                .orElseGet(() -> fail("None of " + String.join(", ", names) + " was found on the PATH. " + advice + ", or set its path with -D" + names[0] + "=... or the environment variable " + variable(names[0]) + "."));
+                .orElseGet(() -> fail("None of " + String.join(", ", names) + " was found on the PATH. " + advice
+                        + ", or set its path with -D" + names[0] + "=... or the environment variable "
+                        + variable(names[0]) + "."));
     }
 
     private static String variable(String name) {
@@ -34,7 +36,8 @@ public final class Program {
     }
 
     private static Stream<Path> candidates(String... names) {
-        String configuredPath = Optional.ofNullable(System.getProperty(names[0])).orElse(System.getenv(variable(names[0])));
+        String configuredPath =
+                Optional.ofNullable(System.getProperty(names[0])).orElse(System.getenv(variable(names[0])));
         if (configuredPath != null) {
             return Stream.of(Path.of(configuredPath));
         }

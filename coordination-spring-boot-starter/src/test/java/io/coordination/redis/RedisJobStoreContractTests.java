@@ -57,7 +57,8 @@ class RedisJobStoreContractTests extends JobStoreContract {
         RedisConnectionFactory created = switch (client) {
             case LETTUCE -> RealRedis.connections();
             case LETTUCE_CLUSTER -> RealRedis.cluster().connections();
-            case JEDIS -> new JedisConnectionFactory(RealRedis.connections().getStandaloneConfiguration(), LONG_TIMEOUTS);
+            case JEDIS ->
+                new JedisConnectionFactory(RealRedis.connections().getStandaloneConfiguration(), LONG_TIMEOUTS);
             case JEDIS_CLUSTER ->
                 new JedisConnectionFactory(RealRedis.cluster().connections().getClusterConfiguration(), LONG_TIMEOUTS);
         };

@@ -83,7 +83,8 @@ class RedisLeaseStoreTests {
     void leaseAcknowledgedByTooFewReplicasIsReleased() {
         assertThatExceptionOfType(IllegalStateException.class)
                 .isThrownBy(() -> new RedisLeaseStore(connections, "test", 1).acquire(request(1)))
-                .withMessageContaining("Only 0 of 1 replicas acknowledged the lease on \"seat\" [12], so it was released");
+                .withMessageContaining(
+                        "Only 0 of 1 replicas acknowledged the lease on \"seat\" [12], so it was released");
         assertThat(new RedisLeaseStore(connections, "test", 0).acquire(request(2)))
                 .isInstanceOf(AcquireAnswer.Granted.class);
     }

@@ -57,7 +57,8 @@ class RedisLocksAutoConfigurationTests {
                 .readTimeout(Duration.ofMinutes(1))
                 .usePooling()
                 .build();
-        return Stream.of(() -> new LettuceConnectionFactory(redis), () -> new JedisConnectionFactory(redis, longTimeouts));
+        return Stream.of(
+                () -> new LettuceConnectionFactory(redis), () -> new JedisConnectionFactory(redis, longTimeouts));
     }
 
     @ParameterizedTest
@@ -102,7 +103,8 @@ class RedisLocksAutoConfigurationTests {
             StringRedisTemplate redis = new StringRedisTemplate(RealRedis.connections());
             Awaitility.await().until(() -> {
                 redis.convertAndSend(
-                        RedisLeaseStore.wakeUpChannel("coordination:box"), SharedWakeUps.text(SharedWakeUps.EVERYBODY, SEAT));
+                        RedisLeaseStore.wakeUpChannel("coordination:box"),
+                        SharedWakeUps.text(SharedWakeUps.EVERYBODY, SEAT));
                 return received.contains(SEAT);
             });
         });
@@ -115,8 +117,7 @@ class RedisLocksAutoConfigurationTests {
     @ParameterizedTest
     @MethodSource("clients")
     @Timeout(60)
-    void closingWhileSubscribingDoesNotHang(Supplier<RedisConnectionFactory> client)
-            throws Exception {
+    void closingWhileSubscribingDoesNotHang(Supplier<RedisConnectionFactory> client) throws Exception {
         ProcessId self = new ProcessId("box", 1);
         for (int i = 0; i < 20; i++) {
             RedisConnectionFactory connections = client.get();

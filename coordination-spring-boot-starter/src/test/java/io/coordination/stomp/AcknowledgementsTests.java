@@ -10,7 +10,8 @@ import org.junit.jupiter.api.Test;
 /** A STOMP 1.2 client may acknowledge any message, which also acknowledges the earlier messages of its subscription. */
 class AcknowledgementsTests {
 
-    private static final String SUBSCRIBE_ALL = "SUBSCRIBE\nid:0\ndestination:/coordination/*\nack:client\nreceipt:s\n\n\0";
+    private static final String SUBSCRIBE_ALL =
+            "SUBSCRIBE\nid:0\ndestination:/coordination/*\nack:client\nreceipt:s\n\n\0";
 
     private final TestHub hub = TestHub.trusting();
 

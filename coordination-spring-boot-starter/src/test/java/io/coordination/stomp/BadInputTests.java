@@ -135,8 +135,10 @@ class BadInputTests {
 
     @Test
     void inputIsStrictlyLimitedBeforeAcceptance() {
-        assertRefusedBeforeAcceptance("CONNECT\naccept-version:1.2\nx:" + "y".repeat(9_000) + "\n\n\0", Cause.TOO_LARGE);
-        assertRefusedBeforeAcceptance(CONNECT + "SEND\ndestination:/coordination/x\n\n" + "y".repeat(9_000), Cause.TOO_LARGE);
+        assertRefusedBeforeAcceptance(
+                "CONNECT\naccept-version:1.2\nx:" + "y".repeat(9_000) + "\n\n\0", Cause.TOO_LARGE);
+        assertRefusedBeforeAcceptance(
+                CONNECT + "SEND\ndestination:/coordination/x\n\n" + "y".repeat(9_000), Cause.TOO_LARGE);
         assertRefusedBeforeAcceptance(
                 CONNECT + "SEND\ndestination:/coordination/x\ncontent-length:8200\n\n", Cause.TOO_LARGE);
         assertRefusedBeforeAcceptance("CONNECT\n" + "a:b\n".repeat(41) + "\n\0", Cause.TOO_MANY);

@@ -110,7 +110,8 @@ class BundleTests {
         DialerConversation dialer = new DialerConversation("localhost");
         dialer.receive(StompFrame.of(StompCommand.RECEIPT).with("receipt-id", "proof"), new RecordingListener(dialer));
         dialer.receive(
-                StompFrame.of(StompCommand.MESSAGE).with("destination", Bundle.DESTINATION), new RecordingListener(dialer));
+                StompFrame.of(StompCommand.MESSAGE).with("destination", Bundle.DESTINATION),
+                new RecordingListener(dialer));
         HubConversation hub = new HubConversation();
         RecordingListener atHub = new RecordingListener(hub);
         hub.receive(StompFrame.of(StompCommand.CONNECT).with("accept-version", "1.2"), new RecordingListener(hub));

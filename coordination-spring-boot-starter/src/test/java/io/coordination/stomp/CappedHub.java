@@ -85,7 +85,9 @@ final class CappedHub implements AutoCloseable {
     private long nextAnswer() throws IOException {
         while (true) {
             String line = output.readLine();
-            assertThat(line).as("the next output line of the hub, whose log so far is %s", log).isNotNull();
+            assertThat(line)
+                    .as("the next output line of the hub, whose log so far is %s", log)
+                    .isNotNull();
             if (line.startsWith(ANSWER)) {
                 return Long.parseLong(line.substring(ANSWER.length()));
             }

@@ -45,7 +45,8 @@ class ConnectionTests {
             CompletableFuture<Connection> opened = new CompletableFuture<>();
             loop.execute(() -> {
                 try {
-                    opened.complete(new Connection(loop, socket, socket, "test", false, connection -> new NoOpReader()));
+                    opened.complete(
+                            new Connection(loop, socket, socket, "test", false, connection -> new NoOpReader()));
                 } catch (IOException e) {
                     opened.completeExceptionally(e);
                 }

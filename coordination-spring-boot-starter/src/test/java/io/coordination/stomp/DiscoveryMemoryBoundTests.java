@@ -61,7 +61,8 @@ class DiscoveryMemoryBoundTests {
             assertThat(BareClient.responseTo(instance.port, directHandshake(largestAllowed)))
                     .contains("/coordination/tls")
                     .doesNotContain("ERROR");
-            assertThat(BareClient.responseTo(instance.port, directHandshake(tooLarge))).contains("more than 3500 bytes");
+            assertThat(BareClient.responseTo(instance.port, directHandshake(tooLarge)))
+                    .contains("more than 3500 bytes");
             long idle = instance.retained();
             long limit = idle + Limits.PENDING_CONNECTIONS * (MemoryBoundTests.CONNECTION_BYTES + HANDSHAKE_BYTES);
 
@@ -93,12 +94,14 @@ class DiscoveryMemoryBoundTests {
                 String head = "%1$032x %1$032x1 ".formatted(50 * round + pipe);
                 instance.send(head + "0 last " + Base64.getEncoder().encodeToString(first));
                 for (int number = 1, end = random.nextInt(10, 100); number < end; number++) {
-                    instance.send(head + number + " more " + Base64.getEncoder().encodeToString(new byte[PACKET_BYTES]));
+                    instance.send(
+                            head + number + " more " + Base64.getEncoder().encodeToString(new byte[PACKET_BYTES]));
                 }
             }
             maximum = Math.max(maximum, instance.retained());
         }
-        LoggerFactory.getLogger(DiscoveryMemoryBoundTests.class).info("{} KiB are retained after packets", maximum >> 10);
+        LoggerFactory.getLogger(DiscoveryMemoryBoundTests.class)
+                .info("{} KiB are retained after packets", maximum >> 10);
         assertThat(instance.log).anyMatch(line -> line.contains("too many links through the store"));
         return maximum;
     }

@@ -76,7 +76,9 @@ class FuzzTests {
 
         @Override
         public void malformed(Cause cause, String reason) {
-            assertThat(hasStopped).as("an error was reported after a fatal error").isFalse();
+            assertThat(hasStopped)
+                    .as("an error was reported after a fatal error")
+                    .isFalse();
             assertThat(reason).isNotBlank().hasSizeLessThan(600);
             assertThat(reason).isEqualTo(LogText.of(reason));
             hasStopped = cause != Cause.DESTINATION;
@@ -162,7 +164,8 @@ class FuzzTests {
         }
         LOG.info("{} inputs produced {}", INPUTS, eventCounts);
         // Fuzzing that always fails at the first byte would find nothing
-        assertThat(eventCounts.keySet()).contains("Message", "Hello", "Refused", "Acknowledged", "Ping", "Pong", "Welcome");
+        assertThat(eventCounts.keySet())
+                .contains("Message", "Hello", "Refused", "Acknowledged", "Ping", "Pong", "Welcome");
         assertThat(eventCounts.keySet()).contains("MALFORMED", "TOO_LARGE", "TOO_MANY", "DESTINATION", "VERSION");
     }
 
@@ -186,7 +189,8 @@ class FuzzTests {
                 for (BareClient client : clients) {
                     client.close();
                 }
-                Supplier<List<Connection>> retained = () -> ReachableObjects.from(hub).all(Connection.class);
+                Supplier<List<Connection>> retained =
+                        () -> ReachableObjects.from(hub).all(Connection.class);
                 Awaitility.await()
                         .pollInterval(Duration.ofMillis(1))
                         .until(() -> onLoop(loop, retained).stream().allMatch(Connection::isClosed));

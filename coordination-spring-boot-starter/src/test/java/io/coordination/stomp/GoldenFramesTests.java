@@ -74,7 +74,8 @@ class GoldenFramesTests {
         assertThat(written).containsOnlyKeys(golden.keySet());
         golden.forEach((name, frame) -> assertThat(written.get(name).replaceFirst(ADDED_ACK, ""))
                 .as(
-                        "The frame \"%s\" has changed. Released instances read only version 1: add a" + " version 2 alongside it.",
+                        "The frame \"%s\" has changed. Released instances read only version 1: add a"
+                                + " version 2 alongside it.",
                         name)
                 .isEqualTo(frame));
     }

@@ -66,7 +66,8 @@ class HubConformanceTests {
     @ValueSource(strings = {"accept-version:1.1\n", "accept-version:1.0,1.1\n", ""})
     void unsupportedVersionErrorNamesSupportedVersion(String header) {
         try (RawClient client = new RawClient(hub.endpoint())) {
-            ReceivedMessage response = client.send("CONNECT\n" + header + "host:x\n\n\0").next();
+            ReceivedMessage response =
+                    client.send("CONNECT\n" + header + "host:x\n\n\0").next();
             assertThat(response.command()).isEqualTo("ERROR");
             assertThat(response.headers()).containsEntry("version", "1.2");
             assertThat(response.headers().get("message")).contains("supports STOMP 1.2");

@@ -29,8 +29,7 @@ class MachineAddressesTests {
         "192.0.2.1 2001:db8::1, 192.0.2.1 2001:db8::1, 127.0.0.1",
         "127.0.0.1, 127.0.0.1, 127.0.0.1"
     })
-    void onlyPlausibleRemoteAddressesAreDialed(String local, String remote, String dialed)
-            throws UnknownHostException {
+    void onlyPlausibleRemoteAddressesAreDialed(String local, String remote, String dialed) throws UnknownHostException {
         List<URI> registered = machine(remote).toRegister().stream()
                 .map(host -> URI.create("ws://" + host + ":1"))
                 .toList();

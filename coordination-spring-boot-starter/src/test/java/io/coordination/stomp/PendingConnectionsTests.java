@@ -112,7 +112,8 @@ class PendingConnectionsTests {
         Optional<InetAddress> firstAddress = Optional.of(InetAddress.getByAddress(new byte[] {127, 0, 0, 1}));
         Optional<InetAddress> secondAddress = Optional.of(InetAddress.getByAddress(new byte[] {127, 0, 0, 2}));
 
-        assertThat(PendingConnections.indexToClose(List.of(firstAddress, secondAddress, secondAddress))).isEqualTo(1);
+        assertThat(PendingConnections.indexToClose(List.of(firstAddress, secondAddress, secondAddress)))
+                .isEqualTo(1);
         assertThat(PendingConnections.indexToClose(List.of(dialed, dialed, secondAddress, firstAddress)))
                 .isEqualTo(2);
         assertThat(PendingConnections.indexToClose(List.of(dialed, dialed))).isZero();

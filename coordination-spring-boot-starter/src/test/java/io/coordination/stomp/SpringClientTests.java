@@ -47,8 +47,8 @@ class SpringClientTests {
 
         @Override
         public void handleFrame(StompHeaders headers, Object payload) {
-            frames.add(
-                    new ReceivedFrame(headers, payload == null ? "" : new String((byte[]) payload, StandardCharsets.UTF_8)));
+            frames.add(new ReceivedFrame(
+                    headers, payload == null ? "" : new String((byte[]) payload, StandardCharsets.UTF_8)));
         }
 
         @Override

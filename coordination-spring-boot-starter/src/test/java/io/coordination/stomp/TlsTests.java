@@ -85,8 +85,8 @@ class TlsTests {
         assertThat(failure(Certificates.bundle(firstKey, Certificates.trusting(firstKey)), hub.address()))
                 .contains("trusts the other's certificate");
         HttpClient withoutCertificate = HttpClient.newBuilder()
-                .sslContext(
-                        Certificates.bundle(null, Certificates.trusting(firstKey)).createSslContext())
+                .sslContext(Certificates.bundle(null, Certificates.trusting(firstKey))
+                        .createSslContext())
                 .build();
         assertThatThrownBy(() -> withoutCertificate
                         .newWebSocketBuilder()
@@ -98,7 +98,8 @@ class TlsTests {
 
     @Test
     void renewedCertificatesAreUsedForNewLinksAtBothEnds() throws Exception {
-        try (TestHub renewing = new TestHub(TestEnd::trusting, Certificates.bundle(firstKey, Certificates.trusting(secondKey)));
+        try (TestHub renewing = new TestHub(
+                        TestEnd::trusting, Certificates.bundle(firstKey, Certificates.trusting(secondKey)));
                 StompTransport dialer = transport(Certificates.bundle(secondKey, Certificates.trusting(firstKey)))) {
             TestEnd before = TestEnd.dialing();
             dialer.dial(renewing.address(), before);

@@ -101,7 +101,8 @@ public abstract class ChannelContract {
 
         for (ContractNode from : List.of(a, b)) {
             ContractNode to = from == a ? b : a;
-            bodies.forEach(body -> assertThat(from.channel.send(to.id.nodeId(), Lane.DATA, ContractNode.TEST_DESTINATION, body))
+            bodies.forEach(body -> assertThat(
+                            from.channel.send(to.id.nodeId(), Lane.DATA, ContractNode.TEST_DESTINATION, body))
                     .isTrue());
             network.await("all messages arrive", () -> to.bodies.size() == bodies.size());
             assertThat(to.bodies).containsExactlyElementsOf(bodies);
@@ -124,7 +125,8 @@ public abstract class ChannelContract {
 
         network.await("the accepted messages arrive", () -> b.bodies.size() == total);
 
-        assertThat(a.channel.send("b", Lane.DATA, ContractNode.TEST_DESTINATION, large)).isTrue();
+        assertThat(a.channel.send("b", Lane.DATA, ContractNode.TEST_DESTINATION, large))
+                .isTrue();
     }
 
     @Test
@@ -139,7 +141,8 @@ public abstract class ChannelContract {
         assertThat(a.channel.counts().dropped(Lane.CONTROL)).isEqualTo(2);
         assertThat(a.member("b").state()).isEqualTo(MemberState.GONE);
         network.await(
-                "the problem is reported", () -> !"it was not reached yet.".equals(a.member("b").problem()));
+                "the problem is reported",
+                () -> !"it was not reached yet.".equals(a.member("b").problem()));
     }
 
     @Test
@@ -186,8 +189,10 @@ public abstract class ChannelContract {
     @Test
     void instanceWithWrongSecretIsRefused() {
         ContractNode a = start("a");
-        ContractNode nodeWithWrongSecret = node("b", 1, builder -> builder.secret(Secret.of("some other secret of tests")));
-        ContractNode workerWithWrongSecret = node("z", 1, builder -> builder.secret(Secret.of("some other secret of tests")));
+        ContractNode nodeWithWrongSecret =
+                node("b", 1, builder -> builder.secret(Secret.of("some other secret of tests")));
+        ContractNode workerWithWrongSecret =
+                node("z", 1, builder -> builder.secret(Secret.of("some other secret of tests")));
 
         network.await(
                 "refusals",
@@ -198,7 +203,8 @@ public abstract class ChannelContract {
         assertThat(nodeWithWrongSecret.member("a").state()).isEqualTo(MemberState.GONE);
         network.await(
                 "the refusal reason is reported",
-                () -> String.valueOf(workerWithWrongSecret.member("a").problem()).contains("secret"));
+                () -> String.valueOf(workerWithWrongSecret.member("a").problem())
+                        .contains("secret"));
     }
 
     @Test
@@ -209,7 +215,8 @@ public abstract class ChannelContract {
         network.await(
                 "the dialer reports the reason",
                 () -> String.valueOf(a.member("b").problem()).contains("cluster"));
-        network.await("the acceptor counts the refusal", () -> other.channel.counts().refused(Cause.CLUSTER) >= 1);
+        network.await(
+                "the acceptor counts the refusal", () -> other.channel.counts().refused(Cause.CLUSTER) >= 1);
     }
 
     @Test
@@ -218,7 +225,8 @@ public abstract class ChannelContract {
         node("b", 1, clockAheadBy(Duration.ofSeconds(30)), builder -> {});
 
         network.await(
-                "the refusal reason is reported", () -> String.valueOf(a.member("b").problem()).contains("clock"));
+                "the refusal reason is reported",
+                () -> String.valueOf(a.member("b").problem()).contains("clock"));
         assertThat(a.member("b").state()).isEqualTo(MemberState.GONE);
     }
 
@@ -232,7 +240,8 @@ public abstract class ChannelContract {
 
         network.await("the second process is refused", () -> a.channel.counts().refused(Cause.IDENTITY) >= 1);
         network.await(
-                "the refusal reason is reported", () -> String.valueOf(second.member("a").problem()).contains("another process"));
+                "the refusal reason is reported",
+                () -> String.valueOf(second.member("a").problem()).contains("another process"));
         assertThat(a.member("worker").process()).isEqualTo(worker.id);
 
         worker.channel.close();
@@ -246,7 +255,8 @@ public abstract class ChannelContract {
         start("c");
 
         network.await(
-                "the refusal reason is reported", () -> String.valueOf(a.member("b").problem()).contains("it is c and not b"));
+                "the refusal reason is reported",
+                () -> String.valueOf(a.member("b").problem()).contains("it is c and not b"));
         assertThat(a.channel.counts().refused(Cause.IDENTITY)).isPositive();
     }
 

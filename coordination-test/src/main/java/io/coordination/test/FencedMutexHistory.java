@@ -55,7 +55,8 @@ public final class FencedMutexHistory {
             Grant grant = entry.getValue();
             now = Math.max(now, grant.requested);
             if (now > grant.granted) {
-                return "The grant of token " + entry.getKey() + " ended at " + grant.granted + ", but the lease of token " + previous + " cannot have ended before " + now + ".";
+                return "The grant of token " + entry.getKey() + " ended at " + grant.granted
+                        + ", but the lease of token " + previous + " cannot have ended before " + now + ".";
             }
             if (grant.releaseEnded != null) {
                 now = Math.max(now, grant.releaseBegan);

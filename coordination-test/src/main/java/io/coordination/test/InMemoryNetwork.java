@@ -152,7 +152,8 @@ public final class InMemoryNetwork {
             locked(() -> endpoints.remove(address(node)));
             // Close after the write in progress, which a link's closing frame may be waiting for
             snapshot(pipe -> pipe.localNode.equals(node))
-                    .forEach(pipe -> locked(() -> schedule(Math.max(time.now().nanos(), pipe.wireFreeAt), pipe::close)));
+                    .forEach(pipe ->
+                            locked(() -> schedule(Math.max(time.now().nanos(), pipe.wireFreeAt), pipe::close)));
         }
     }
 
@@ -218,7 +219,8 @@ public final class InMemoryNetwork {
                 long now = time.now().nanos();
                 schedule(now, () -> listener.closed(reason));
                 if (!unplugged.contains(localNode) && !unplugged.contains(remote)) {
-                    schedule(Math.max(now, wireFreeAt) + delay, () -> other.end("the other end closed the connection."));
+                    schedule(
+                            Math.max(now, wireFreeAt) + delay, () -> other.end("the other end closed the connection."));
                 }
             });
         }

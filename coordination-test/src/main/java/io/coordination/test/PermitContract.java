@@ -70,7 +70,8 @@ public abstract class PermitContract {
 
     @Test
     void releasedPermitIsReacquiredWithLargerToken() {
-        Lease released = List.of(acquire(a, ONCE), acquire(a, ONCE), acquire(a, ONCE)).get(1);
+        Lease released =
+                List.of(acquire(a, ONCE), acquire(a, ONCE), acquire(a, ONCE)).get(1);
         await(released.closeAsync());
 
         Lease next = acquire(b, ONCE);

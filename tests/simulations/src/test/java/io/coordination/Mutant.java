@@ -110,7 +110,8 @@ public record Mutant(List<Edit> edits) {
                 .collect(Collectors.joining("\\s*")));
         long matches = code.matcher(source).results().count();
         if (matches != 1) {
-            throw new IllegalStateException(edit.type.getName() + " contains \"" + edit.code + "\" in " + matches + " places. The code to replace must occur exactly once.");
+            throw new IllegalStateException(edit.type.getName() + " contains \"" + edit.code + "\" in " + matches
+                    + " places. The code to replace must occur exactly once.");
         }
         return code.matcher(source).replaceFirst(edit.replacement);
     }

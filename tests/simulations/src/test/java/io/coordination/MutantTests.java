@@ -20,7 +20,8 @@ class MutantTests {
 
     @Test
     void restoresTheOriginalCodeAfterAFailure() {
-        assertThatThrownBy(() -> NEXT_INCARNATION.run(() -> ProcessId.parse(""))).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> NEXT_INCARNATION.run(() -> ProcessId.parse("")))
+                .isInstanceOf(IllegalArgumentException.class);
         assertThat(PROCESS).hasToString("a/1");
     }
 

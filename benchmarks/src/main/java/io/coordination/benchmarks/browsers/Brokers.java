@@ -58,7 +58,9 @@ final class Brokers implements AutoCloseable {
     }
 
     int port(int browser) {
-        return contexts.get(browser % contexts.size()).getEnvironment().getRequiredProperty("local.server.port", Integer.class);
+        return contexts.get(browser % contexts.size())
+                .getEnvironment()
+                .getRequiredProperty("local.server.port", Integer.class);
     }
 
     void send(int instance, int destination) {

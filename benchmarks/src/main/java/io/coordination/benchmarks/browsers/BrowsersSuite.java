@@ -33,8 +33,11 @@ public final class BrowsersSuite {
 
     public Page run() throws Exception {
         Page page = new Page("Browsers on every instance");
-        page.paragraph(
-                "The 3,000 WebSocket clients and all instances run in one JVM." + " Each client subscribes to one destination. The instances take turns sending messages" + " of 100 bytes. The single-instance setup uses only Spring's simple broker." + " Latency is measured from sending one message, with no other in flight, to its" + " arrival at each client.");
+        page.paragraph("The 3,000 WebSocket clients and all instances run in one JVM."
+                + " Each client subscribes to one destination. The instances take turns sending messages"
+                + " of 100 bytes. The single-instance setup uses only Spring's simple broker."
+                + " Latency is measured from sending one message, with no other in flight, to its"
+                + " arrival at each client.");
         Result unused = measure(3, 30);
         Goals goals = new Goals();
         List<List<String>> rows = new ArrayList<>();
@@ -104,8 +107,8 @@ public final class BrowsersSuite {
             TimeUnit.SECONDS.sleep(3);
             MessageChannel inbound = brokers.contexts.get(0).getBean("clientInboundChannel", MessageChannel.class);
             long before = Heap.used();
-            List<String> row = new ArrayList<>(
-                    List.of(instances == 1 ? "one instance" : "one of three instances, including the replicas on the others"));
+            List<String> row = new ArrayList<>(List.of(
+                    instances == 1 ? "one instance" : "one of three instances, including the replicas on the others"));
             for (SimpMessageType type : List.of(SimpMessageType.SUBSCRIBE, SimpMessageType.DISCONNECT)) {
                 for (int i = 0; i < HEAP_SESSIONS; i++) {
                     SimpMessageHeaderAccessor headers = SimpMessageHeaderAccessor.create(type);

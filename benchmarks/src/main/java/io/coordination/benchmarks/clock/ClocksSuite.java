@@ -1,7 +1,7 @@
 package io.coordination.benchmarks.clock;
 
-import io.coordination.benchmarks.report.ComparisonResult;
 import io.coordination.benchmarks.report.Comparison;
+import io.coordination.benchmarks.report.ComparisonResult;
 import io.coordination.benchmarks.report.Goals;
 import io.coordination.benchmarks.report.Machine;
 import io.coordination.benchmarks.report.Page;
@@ -26,9 +26,15 @@ public final class ClocksSuite {
 
     public Page run() throws RunnerException {
         page.list(List.of(
-                "Pekko " + Machine.version(org.apache.pekko.cluster.VectorClock.class) + ". Its clock is a sorted map from names to counts, and is internal to its cluster" + " module.",
-                "The arrays show the best that the machine can achieve: they have no names, so the" + " caller must know that both cover the same members." + " In every subject, merging allocates a new array or clock.",
-                "The clocks derive from one clock created for these members, like the clocks of a" + " single manager. A deserialized clock has its own names, which must then be compared" + " as well."));
+                "Pekko " + Machine.version(org.apache.pekko.cluster.VectorClock.class)
+                        + ". Its clock is a sorted map from names to counts, and is internal to its cluster"
+                        + " module.",
+                "The arrays show the best that the machine can achieve: they have no names, so the"
+                        + " caller must know that both cover the same members."
+                        + " In every subject, merging allocates a new array or clock.",
+                "The clocks derive from one clock created for these members, like the clocks of a"
+                        + " single manager. A deserialized clock has its own names, which must then be compared"
+                        + " as well."));
         for (String method : List.of("compare", "merge")) {
             for (int members : MEMBERS) {
                 measure(method, members);

@@ -33,7 +33,8 @@ public final class Footprint {
     /** Runs the measurements in this JVM. A heap of 1 GiB is sufficient. */
     public static Page measure() throws Exception {
         Page page = new Page("Memory footprint of names, leases, waiters, messages and states");
-        page.paragraph("Each figure is the growth of the used heap after garbage collection, including names and keys.");
+        page.paragraph(
+                "Each figure is the growth of the used heap after garbage collection, including names and keys.");
         page.table(
                 "Names that were locked once and are idle",
                 List.of("", "bytes for a million names", "bytes per name"),
@@ -52,7 +53,8 @@ public final class Footprint {
                 List.of(
                         row("an asynchronous acquisition waiting for a lease", waitingInManager(), HELD),
                         row(
-                                "a message of " + WaitingMessages.PAYLOAD + " bytes that one of two instances has not handled, total for both",
+                                "a message of " + WaitingMessages.PAYLOAD
+                                        + " bytes that one of two instances has not handled, total for both",
                                 Math.round(WaitingMessages.measure(MESSAGES).bytes() * MESSAGES),
                                 MESSAGES),
                         row("an `AtomicStateManager` in its initial state", machines(0), MACHINES),

@@ -46,8 +46,9 @@ public final class GrowthSuite {
 
     public Page run() throws Exception {
         LogSilencer.silence();
-        page.paragraph(
-                "Each figure is per item, so equal figures mean linear growth." + " All items are created, their heap usage is measured, and then they are released." + " Locks are local to this JVM unless a store is named.");
+        page.paragraph("Each figure is per item, so equal figures mean linear growth."
+                + " All items are created, their heap usage is measured, and then they are released."
+                + " Locks are local to this JVM unless a store is named.");
         curve("Held names", 1_000, GrowthSuite::names);
         curve("Waiters for one name, granted", 100, size -> waiters(size, all -> {}));
         curve(
@@ -69,7 +70,10 @@ public final class GrowthSuite {
                 "Instances on Redis, 10,000 names: time per lock, bytes per instance",
                 1,
                 size -> StoreGrowth.instances(size, 10_000));
-        curve("Instances on Redis, one name: time per lock, bytes per instance", 1, size -> StoreGrowth.instances(size, 1));
+        curve(
+                "Instances on Redis, one name: time per lock, bytes per instance",
+                1,
+                size -> StoreGrowth.instances(size, 1));
         return page;
     }
 

@@ -11,6 +11,8 @@ record Calls(long roundTrips, long statements, long jobRowStatements) {
 
     Calls since(Calls earlier) {
         return new Calls(
-                roundTrips - earlier.roundTrips, statements - earlier.statements, jobRowStatements - earlier.jobRowStatements);
+                roundTrips - earlier.roundTrips,
+                statements - earlier.statements,
+                jobRowStatements - earlier.jobRowStatements);
     }
 }

@@ -108,7 +108,8 @@ public final class JobsSuite {
                 spread(results, result -> result.runs() / jobs).format(),
                 spread(results, result -> result.calls().roundTrips() / jobs).format(),
                 spread(results, result -> result.calls().statements() / jobs).format(),
-                spread(results, result -> result.calls().jobRowStatements() / jobs).format(),
+                spread(results, result -> result.calls().jobRowStatements() / jobs)
+                        .format(),
                 haveAllRun ? spread(results, Result::millis).format() : "some did not run");
     }
 
@@ -138,13 +139,24 @@ public final class JobsSuite {
     }
 
     private void describe() {
-        page.list(
-                List.of(
-                        "The servers are the same as in [stores](stores.md): each response takes " + Servers.DELAY.toMillis() + " ms, and PostgreSQL flushes each commit.",
-                        instances + " Spring Boot applications run in one JVM, with `coordination.peers.enabled:" + " false`. Each has all jobs and uses Spring's scheduler with the stated number" + " of threads. The default is one thread.",
-                        "The " + jobs + " jobs are beans with `@Scheduled` and `@SchedulerLock(name = \"job\", key =" + " \"target.name\")`. All have the same cron expression, with a tick every " + PERIOD.toSeconds() + " s. The single job ticks every second. A run only increments a counter.",
-                        "ShedLock uses the same schedules, database time, and a `lockAtLeastFor` of " + HOLD_PERCENT + " % of the period. Its tasks call the `LockingTaskExecutor` that its" + " annotation uses. Its Redis provider is version " + Machine.version(RedisLockProvider.class) + ".",
-                        "A relay counts all requests on all connections during a period, including" + " lock requests and connection pool checks." + " Statements include `begin` and `commit`." + " On Redis, each command or script counts as one statement and one round trip.",
-                        "A round is one tick. The instances, the relay and the server share the CPU," + " which affects the measured times."));
+        page.list(List.of(
+                "The servers are the same as in [stores](stores.md): each response takes " + Servers.DELAY.toMillis()
+                        + " ms, and PostgreSQL flushes each commit.",
+                instances + " Spring Boot applications run in one JVM, with `coordination.peers.enabled:"
+                        + " false`. Each has all jobs and uses Spring's scheduler with the stated number"
+                        + " of threads. The default is one thread.",
+                "The " + jobs + " jobs are beans with `@Scheduled` and `@SchedulerLock(name = \"job\", key ="
+                        + " \"target.name\")`. All have the same cron expression, with a tick every "
+                        + PERIOD.toSeconds()
+                        + " s. The single job ticks every second. A run only increments a counter.",
+                "ShedLock uses the same schedules, database time, and a `lockAtLeastFor` of " + HOLD_PERCENT
+                        + " % of the period. Its tasks call the `LockingTaskExecutor` that its"
+                        + " annotation uses. Its Redis provider is version " + Machine.version(RedisLockProvider.class)
+                        + ".",
+                "A relay counts all requests on all connections during a period, including"
+                        + " lock requests and connection pool checks." + " Statements include `begin` and `commit`."
+                        + " On Redis, each command or script counts as one statement and one round trip.",
+                "A round is one tick. The instances, the relay and the server share the CPU,"
+                        + " which affects the measured times."));
     }
 }

@@ -81,10 +81,20 @@ final class LargeBacklog {
         }
         page.table(
                 "A large backlog on PostgreSQL",
-                List.of("", "first call, s", "first thousand, orders per second", "slowest thousand, orders per second", "heap, MB"),
+                List.of(
+                        "",
+                        "first call, s",
+                        "first thousand, orders per second",
+                        "slowest thousand, orders per second",
+                        "heap, MB"),
                 rows);
-        page.paragraph(
-                "The rows accumulate while no instance is running." + " The 0.2 rows are inserted with SQL and belong to a dead owner." + " One instance then starts and handles up to " + Spread.number(MAXIMUM_HANDLED) + " orders with one insert each. The time to the first call is measured from the" + " beginning of startup. The heap figure is the peak usage of the instance and the" + " delaying relay after garbage collection, sampled every thousand orders." + " Each table row is measured once.");
+        page.paragraph("The rows accumulate while no instance is running."
+                + " The 0.2 rows are inserted with SQL and belong to a dead owner."
+                + " One instance then starts and handles up to " + Spread.number(MAXIMUM_HANDLED)
+                + " orders with one insert each. The time to the first call is measured from the"
+                + " beginning of startup. The heap figure is the peak usage of the instance and the"
+                + " delaying relay after garbage collection, sampled every thousand orders."
+                + " Each table row is measured once.");
     }
 
     private static List<String> row(Origin origin, int orders, Result result) {

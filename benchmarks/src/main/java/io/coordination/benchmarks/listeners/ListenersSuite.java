@@ -85,15 +85,27 @@ public final class ListenersSuite {
     }
 
     private void describe(Setup setup) {
-        page.list(
-                List.of(
-                        "The servers are the same as in [stores](stores.md): each response takes " + Servers.DELAY.toMillis() + " ms, and the databases flush each commit.",
-                        "Each row is a Spring Boot application with its own database, a pool of " + setup.poolSize() + " connections, " + setup.publishers() + " publishing threads and " + threads + " handler threads. The starter also opens its usual connections outside the" + " pool.",
-                        "The handler inserts a shipment, in some trials after reading the order." + " A trial has " + orders + " orders. The run fails unless each order has exactly one shipment.",
-                        "**`oncePerApplication`** uses `store: jdbc` and the default settings." + " Each order has its own key, unless the row states otherwise." + " The other libraries do not guarantee message order.",
-                        "Spring Modulith " + Machine.version(ApplicationModuleListener.class) + " uses its JDBC registry, `@ApplicationModuleListener` and `completion-mode:" + " delete`. It records completion in separate transactions, so a call can be" + " repeated after a crash. Its backlog is held in memory.",
-                        "db-scheduler " + Machine.version(Scheduler.class) + " uses `pollUsingLockAndFetch(1.0, 4.0)`." + " The publisher schedules a task in its transaction, and calls" + " `triggerCheckForDueExecutions` after the commit." + " The task deletes its row in the handler's transaction.",
-                        "Direct calls are the upper bound: after the publisher's commit, a thread pool" + " calls the handler in a transaction. No message is stored."));
+        page.list(List.of(
+                "The servers are the same as in [stores](stores.md): each response takes " + Servers.DELAY.toMillis()
+                        + " ms, and the databases flush each commit.",
+                "Each row is a Spring Boot application with its own database, a pool of " + setup.poolSize()
+                        + " connections, " + setup.publishers() + " publishing threads and " + threads
+                        + " handler threads. The starter also opens its usual connections outside the" + " pool.",
+                "The handler inserts a shipment, in some trials after reading the order." + " A trial has " + orders
+                        + " orders. The run fails unless each order has exactly one shipment.",
+                "**`oncePerApplication`** uses `store: jdbc` and the default settings."
+                        + " Each order has its own key, unless the row states otherwise."
+                        + " The other libraries do not guarantee message order.",
+                "Spring Modulith " + Machine.version(ApplicationModuleListener.class)
+                        + " uses its JDBC registry, `@ApplicationModuleListener` and `completion-mode:"
+                        + " delete`. It records completion in separate transactions, so a call can be"
+                        + " repeated after a crash. Its backlog is held in memory.",
+                "db-scheduler " + Machine.version(Scheduler.class) + " uses `pollUsingLockAndFetch(1.0, 4.0)`."
+                        + " The publisher schedules a task in its transaction, and calls"
+                        + " `triggerCheckForDueExecutions` after the commit."
+                        + " The task deletes its row in the handler's transaction.",
+                "Direct calls are the upper bound: after the publisher's commit, a thread pool"
+                        + " calls the handler in a transaction. No message is stored."));
     }
 
     private void startShops(Setup setup, Instances instances) throws IOException {
@@ -145,8 +157,8 @@ public final class ListenersSuite {
                 .toList();
         page.table(handled.title(), List.of("", "handled per second"), rows);
         if (handler == Handler.INSERT) {
-            page.paragraph(
-                    "Each publisher writes its share of the orders in one transaction, and all commit" + " together. Time is measured from those commits to the handler's last commit.");
+            page.paragraph("Each publisher writes its share of the orders in one transaction, and all commit"
+                    + " together. Time is measured from those commits to the handler's last commit.");
         }
         addGoals(handled);
     }
@@ -168,8 +180,9 @@ public final class ListenersSuite {
                 .toList();
         page.table(handled.title(), List.of("", "handled per second", "published per second"), rows);
         if (handler == Handler.INSERT) {
-            page.paragraph(
-                    "Each publisher transaction inserts one order and publishes it." + " Time is measured from the first transaction to the last commit of the handler" + " (handled) or of a publisher (published).");
+            page.paragraph("Each publisher transaction inserts one order and publishes it."
+                    + " Time is measured from the first transaction to the last commit of the handler"
+                    + " (handled) or of a publisher (published).");
         }
         addGoals(handled);
     }
@@ -210,8 +223,9 @@ public final class ListenersSuite {
                 Integer.toString(samples.count()))));
         page.table(
                 "From commit to handler when idle", List.of("", "median, ms", "99th percentile, ms", "orders"), rows);
-        page.paragraph(
-                "The contenders take turns in random order, one message at a time." + " Timing starts before the publisher sends its commit, so it includes that flush, and" + " ends at the first line of the handler.");
+        page.paragraph("The contenders take turns in random order, one message at a time."
+                + " Timing starts before the publisher sends its commit, so it includes that flush, and"
+                + " ends at the first line of the handler.");
         for (Store store : DATABASES) {
             for (String label : List.of(starter(store), onAnotherInstance(store))) {
                 double median = millis(Objects.requireNonNull(latencies.get(label)), 0.5);

@@ -61,7 +61,8 @@ final class Shipping {
             long before = shipped;
             TimeUnit.NANOSECONDS.timedWait(this, TIMEOUT.toNanos());
             if (shipped == before) {
-                throw new IllegalStateException(total + " orders must be shipped, but shipping stopped at " + shipped + ".");
+                throw new IllegalStateException(
+                        total + " orders must be shipped, but shipping stopped at " + shipped + ".");
             }
         }
         return progress();

@@ -15,7 +15,8 @@ public final class Await {
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - deadline > 0) {
-                throw new IllegalStateException("Timed out after " + TIMEOUT.toSeconds() + " s waiting until " + description + ".");
+                throw new IllegalStateException(
+                        "Timed out after " + TIMEOUT.toSeconds() + " s waiting until " + description + ".");
             }
             TimeUnit.MILLISECONDS.sleep(5);
         }

@@ -33,8 +33,7 @@ final class BareLinks implements Group {
         for (int other = 0; other < channels.size(); other++) {
             if (other != member) {
                 String node = Links.node(other);
-                Await.until(
-                        () -> channels.get(member).send(node, Lane.DATA, LOAD, body), "the link has capacity");
+                Await.until(() -> channels.get(member).send(node, Lane.DATA, LOAD, body), "the link has capacity");
             }
         }
     }

@@ -102,7 +102,12 @@ final class Contest implements Closeable {
     Trial atRate(Contender contender, int bytes, int perSecond, Duration duration) throws Exception {
         return Trial.of(
                 perSecond,
-                SteadyLoad.run(Objects.requireNonNull(groups.get(contender)), arrivals(contender), bytes, perSecond, duration));
+                SteadyLoad.run(
+                        Objects.requireNonNull(groups.get(contender)),
+                        arrivals(contender),
+                        bytes,
+                        perSecond,
+                        duration));
     }
 
     @Override

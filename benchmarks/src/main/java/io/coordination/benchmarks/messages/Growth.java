@@ -33,7 +33,8 @@ record Growth(double micros, double bytes) {
             bytes.reset();
             unused = new Flood(group, arrivals, PAYLOAD).run(duration);
             double received = arrivals.total() - before;
-            return new Growth((processorTime() - cpuTimeBefore) / NANOS_PER_MICRO / received, bytes.sum() / received - PAYLOAD);
+            return new Growth(
+                    (processorTime() - cpuTimeBefore) / NANOS_PER_MICRO / received, bytes.sum() / received - PAYLOAD);
         }
     }
 

@@ -1,7 +1,7 @@
 package io.coordination.benchmarks.messages;
 
-import io.coordination.benchmarks.loopback.Loopback;
 import io.coordination.benchmarks.loopback.Await;
+import io.coordination.benchmarks.loopback.Loopback;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

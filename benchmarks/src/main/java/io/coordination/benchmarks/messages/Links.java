@@ -1,8 +1,8 @@
 package io.coordination.benchmarks.messages;
 
 import io.coordination.ProcessId;
-import io.coordination.benchmarks.loopback.Loopback;
 import io.coordination.benchmarks.loopback.Await;
+import io.coordination.benchmarks.loopback.Loopback;
 import io.coordination.channel.MemberState;
 import io.coordination.channel.PeerChannel;
 import io.coordination.channel.PeerChannelBuilder;

@@ -119,7 +119,9 @@ public final class MessagesSuite {
         }
         page.list(
                 List.of(
-                        "Encrypted: `Discovery` with its defaults and direct links." + " The instances register in memory, because the store plays no part in these" + " messages. The baseline is not encrypted.",
+                        "Encrypted: `Discovery` with its defaults and direct links."
+                                + " The instances register in memory, because the store plays no part in these"
+                                + " messages. The baseline is not encrypted.",
                         "JGroups over TLS: its `tcp.xml` with TLS 1.3 sockets, `" + JGroupsTls.CIPHER_SUITE
                                 + "` and certificates at both ends. Its `SYM_ENCRYPT` cannot use the JDK's AES-GCM, so it would not authenticate messages."));
     }
@@ -139,19 +141,35 @@ public final class MessagesSuite {
                 "throughput relative to JGroups, " + setting,
                 bytes == BYTES.get(0) ? 0.5 : 0.7,
                 ratio(trials, subject, jgroups, Trial::perSecond));
-        goals.atMost("median latency relative to JGroups, " + setting, 1.2, ratio(trials, subject, jgroups, Trial::median));
-        goals.atMost("99th percentile latency relative to JGroups, " + setting, 1.2, ratio(trials, subject, jgroups, Trial::p99));
+        goals.atMost(
+                "median latency relative to JGroups, " + setting, 1.2, ratio(trials, subject, jgroups, Trial::median));
+        goals.atMost(
+                "99th percentile latency relative to JGroups, " + setting,
+                1.2,
+                ratio(trials, subject, jgroups, Trial::p99));
     }
 
     private static List<String> notes() {
         return List.of(
-                "JGroups " + Machine.version(JChannel.class) + ". All members run in one JVM, and all traffic uses the loopback interface.",
-                "Messages per second: each member publishes to all others, with at most " + Flood.WINDOW + " messages in flight to the slowest receiver." + " The figure is the total received by all members.",
-                "Latency: a single member publishes " + SteadyLoad.PER_SECOND + " messages per second. Latency is measured from the publish call until another" + " member's handler is called, across all receivers.",
-                "Baseline: the starter's links, with a secret and without TLS." + " Each message is sent over every link. There is no ordering across senders, and" + " messages lost on a broken link are not resent.",
-                "Causal order: `CrossInstanceSynchronizer` with its defaults over the same links." + " Messages are retained until all members have handled them." + " Members also receive their own messages, which are not counted." + " Handlers read payloads in place, as the JGroups handlers do.",
-                "JGroups offers a weaker guarantee: reliable delivery in per-sender order, with no" + " ordering across senders. It uses its `tcp.xml`, with `TCP_NODELAY`.",
-                "Values are the median of the rounds, with the minimum and maximum in brackets." + " Ratios compare values from the same round.");
+                "JGroups " + Machine.version(JChannel.class)
+                        + ". All members run in one JVM, and all traffic uses the loopback interface.",
+                "Messages per second: each member publishes to all others, with at most " + Flood.WINDOW
+                        + " messages in flight to the slowest receiver."
+                        + " The figure is the total received by all members.",
+                "Latency: a single member publishes " + SteadyLoad.PER_SECOND
+                        + " messages per second. Latency is measured from the publish call until another"
+                        + " member's handler is called, across all receivers.",
+                "Baseline: the starter's links, with a secret and without TLS."
+                        + " Each message is sent over every link. There is no ordering across senders, and"
+                        + " messages lost on a broken link are not resent.",
+                "Causal order: `CrossInstanceSynchronizer` with its defaults over the same links."
+                        + " Messages are retained until all members have handled them."
+                        + " Members also receive their own messages, which are not counted."
+                        + " Handlers read payloads in place, as the JGroups handlers do.",
+                "JGroups offers a weaker guarantee: reliable delivery in per-sender order, with no"
+                        + " ordering across senders. It uses its `tcp.xml`, with `TCP_NODELAY`.",
+                "Values are the median of the rounds, with the minimum and maximum in brackets."
+                        + " Ratios compare values from the same round.");
     }
 
     private static List<List<String>> rows(Map<Contender, List<Trial>> trials, Contender jgroups) {
@@ -181,11 +199,14 @@ public final class MessagesSuite {
                 "Overhead in bytes, with two members publishing and the others only receiving",
                 List.of("", "per message to one member", "per progress report"),
                 rows);
-        page.paragraph(
-                "A message lists only the members from which its sender has received something since" + " its previous message (one member here), and omits idle members." + " Progress reports list all members. They are sent to each member 0.1 s after a" + " message was handled (0.5 s with 50 members), or after every 256 messages from one" + " sender.");
+        page.paragraph("A message lists only the members from which its sender has received something since"
+                + " its previous message (one member here), and omits idle members."
+                + " Progress reports list all members. They are sent to each member 0.1 s after a"
+                + " message was handled (0.5 s with 50 members), or after every 256 messages from one" + " sender.");
         int last = perMessage.size() - 1;
         goals.atMost(
-                "bytes that " + (MEMBERS_IN_MEMORY.get(last) - MEMBERS_IN_MEMORY.get(0)) + " additional idle members add to a message",
+                "bytes that " + (MEMBERS_IN_MEMORY.get(last) - MEMBERS_IN_MEMORY.get(0))
+                        + " additional idle members add to a message",
                 0,
                 Spread.of(List.of(perMessage.get(last) - perMessage.get(0))));
     }
@@ -215,16 +236,16 @@ public final class MessagesSuite {
         }
         page.table(
                 "All members publish 100 bytes concurrently, in memory",
-                List.of(
-                        "",
-                        "CPU time per message and receiver, µs",
-                        "overhead in bytes, including progress reports"),
+                List.of("", "CPU time per message and receiver, µs", "overhead in bytes, including progress reports"),
                 rows);
     }
 
     /** Computes the ratio for each round. */
     private static Spread ratio(
-            Map<Contender, List<Trial>> all, Contender numerator, Contender denominator, ToDoubleFunction<Trial> value) {
+            Map<Contender, List<Trial>> all,
+            Contender numerator,
+            Contender denominator,
+            ToDoubleFunction<Trial> value) {
         return Spread.ofPairs(
                 values(Objects.requireNonNull(all.get(numerator)), value),
                 values(Objects.requireNonNull(all.get(denominator)), value),

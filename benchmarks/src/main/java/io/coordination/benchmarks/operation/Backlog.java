@@ -61,7 +61,8 @@ final class Backlog {
                     Integer.valueOf(values[0]), new Cost(Double.parseDouble(values[1]), Double.parseDouble(values[2])));
         });
         if (!costs.keySet().containsAll(QUEUED)) {
-            throw new IllegalStateException("Expected results for " + QUEUED + ", but found only " + costs.keySet() + " in:\n" + output);
+            throw new IllegalStateException(
+                    "Expected results for " + QUEUED + ", but found only " + costs.keySet() + " in:\n" + output);
         }
         return costs;
     }

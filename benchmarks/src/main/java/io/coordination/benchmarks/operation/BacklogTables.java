@@ -39,8 +39,9 @@ final class BacklogTables {
     void addTo(Page page, Goals goals) {
         table(page, "Time to enqueue one more, with mixed priorities, in nanoseconds", Cost::submitting);
         table(page, "Time to dequeue and run the next one, with an empty body, in nanoseconds", Cost::taking);
-        page.paragraph(
-                "Each runs in its own JVM with 3 GiB of heap, with meters." + " The only turn is held while the queue grows, and then the queue drains." + " Values are the median of five samples of 1,000 at each length.");
+        page.paragraph("Each runs in its own JVM with 3 GiB of heap, with meters."
+                + " The only turn is held while the queue grows, and then the queue drains."
+                + " Values are the median of five samples of 1,000 at each length.");
         // The logarithm of a million is twice that of a thousand.
         goals.atMost(
                 "enqueue cost at length 1,000,000 relative to length 1,000 (logarithmic growth)",
@@ -60,7 +61,8 @@ final class BacklogTables {
                     String.format(Locale.ROOT, "%,d queued", queued),
                     Spread.of(baseline).format(),
                     Spread.of(measured).format(),
-                    Spread.ofPairs(measured, baseline, (value1, value2) -> value1 / value2).format()));
+                    Spread.ofPairs(measured, baseline, (value1, value2) -> value1 / value2)
+                            .format()));
         }
         page.table(heading, List.of("", "pool (reference)", "**operations**", "relative to the reference"), rows);
     }

@@ -1,8 +1,8 @@
 package io.coordination.benchmarks.operation;
 
 import dev.failsafe.Failsafe;
-import io.coordination.benchmarks.report.ComparisonResult;
 import io.coordination.benchmarks.report.Comparison;
+import io.coordination.benchmarks.report.ComparisonResult;
 import io.coordination.benchmarks.report.Goals;
 import io.coordination.benchmarks.report.Machine;
 import io.coordination.benchmarks.report.Page;
@@ -64,8 +64,7 @@ public final class OperationsSuite {
         }
         submitting("Submit and await, body busy for 1 ms", Body.BUSY, 8);
         for (int threads : THREADS) {
-            String label =
-                    "On the calling thread, empty body, " + (threads == 1 ? "1 thread" : threads + " threads");
+            String label = "On the calling thread, empty body, " + (threads == 1 ? "1 thread" : threads + " threads");
             comparison.addTo(page, EXECUTING, new Setting(label, threads, Map.of()));
         }
         new BacklogTables(rounds).addTo(page, goals);
@@ -89,12 +88,20 @@ public final class OperationsSuite {
         return List.of(
                 "Resilience4j " + Machine.version(ThreadPoolBulkhead.class) + ", Failsafe "
                         + Machine.version(Failsafe.class) + ". All run one body at a time.",
-                "At most " + SubmitBenchmark.IN_FLIGHT + " bodies are in flight, shared among the submitters: 64 for a single submitter, and" + " one each for 64 submitters. No queue is ever full.",
-                "Times cover all threads together: the duration of the run divided by the number of" + " bodies. Throughput is the inverse.",
-                "The pool shows what the machine can do: it has no timeouts, reports, rollbacks or" + " dependencies. Its queue is bounded by a semaphore and ordered by a sequence number," + " because the JDK's queue is not stable.",
-                "Operations use the default timeout of 30 s, as do Resilience4j and Failsafe for" + " submitted bodies. The starter's meters are bound to a Micrometer registry; nothing" + " is observed or traced.",
+                "At most " + SubmitBenchmark.IN_FLIGHT
+                        + " bodies are in flight, shared among the submitters: 64 for a single submitter, and"
+                        + " one each for 64 submitters. No queue is ever full.",
+                "Times cover all threads together: the duration of the run divided by the number of"
+                        + " bodies. Throughput is the inverse.",
+                "The pool shows what the machine can do: it has no timeouts, reports, rollbacks or"
+                        + " dependencies. Its queue is bounded by a semaphore and ordered by a sequence number,"
+                        + " because the JDK's queue is not stable.",
+                "Operations use the default timeout of 30 s, as do Resilience4j and Failsafe for"
+                        + " submitted bodies. The starter's meters are bound to a Micrometer registry; nothing"
+                        + " is observed or traced.",
                 "Neither Resilience4j nor Failsafe uses priorities or records meters here.",
-                "The timer for Resilience4j removes the timeouts of bodies that finish in time." + " By default, it would keep each for 30 s and fill the heap.");
+                "The timer for Resilience4j removes the timeouts of bodies that finish in time."
+                        + " By default, it would keep each for 30 s and fill the heap.");
     }
 
     private static Subject submit(String method, String label) {

@@ -35,8 +35,9 @@ final class WeightTables {
                                 Spread.number(QueueWeight.ofMixedPriorities(Operations.withMeters(CAPACITY))))));
         edges(page, false, "Dependencies, submitted one by one");
         edges(page, true, "Dependencies, submitted together");
-        page.paragraph(
-                "10,001 operations with ids, and 10,000 dependencies between them." + " The figures per dependency are the extra cost compared with independent operations." + " Bytes include the operations themselves, which list their dependencies.");
+        page.paragraph("10,001 operations with ids, and 10,000 dependencies between them."
+                + " The figures per dependency are the extra cost compared with independent operations."
+                + " Bytes include the operations themselves, which list their dependencies.");
     }
 
     private static void edges(Page page, boolean together, String heading) throws InterruptedException {

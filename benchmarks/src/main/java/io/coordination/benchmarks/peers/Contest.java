@@ -58,7 +58,8 @@ final class Contest implements Closeable {
         Map<Contestant, List<Trial>> results = new LinkedHashMap<>();
         for (int round = 0; round < rounds; round++) {
             for (Contestant contestant : subjects.keySet()) {
-                Trial trial = new Load(clientsOf(contestant).subList(0, clientCount), names).run(iteration.multipliedBy(3));
+                Trial trial =
+                        new Load(clientsOf(contestant).subList(0, clientCount), names).run(iteration.multipliedBy(3));
                 results.computeIfAbsent(contestant, key -> new ArrayList<>()).add(trial);
                 System.out.println(clientCount + " clients, " + names + " names: " + contestant + " " + trial);
             }
@@ -79,7 +80,8 @@ final class Contest implements Closeable {
                         ? HandOver.measureBaseline(pair.get(0), TURNS)
                         : new HandOver(pair, TURNS).run();
                 if (round > 0) {
-                    results.computeIfAbsent(contestant, key -> new ArrayList<>()).add(latencies);
+                    results.computeIfAbsent(contestant, key -> new ArrayList<>())
+                            .add(latencies);
                 }
             }
         }

@@ -1,9 +1,9 @@
 package io.coordination.benchmarks.peers;
 
 import io.coordination.ProcessId;
-import io.coordination.benchmarks.loopback.Loopback;
 import io.coordination.benchmarks.loopback.Await;
 import io.coordination.benchmarks.loopback.LogSilencer;
+import io.coordination.benchmarks.loopback.Loopback;
 import io.coordination.benchmarks.loopback.Redis;
 import io.coordination.benchmarks.report.Goals;
 import io.coordination.benchmarks.report.Latencies;
@@ -40,8 +40,11 @@ public final class CopiesSuite {
     public Page run() throws Exception {
         LogSilencer.silence();
         Page page = new Page("Identical copies");
-        page.paragraph(
-                "All instances run in one JVM, without Spring, each with its own connections to a" + " server on this machine. Each figure comes from one trial, except that the 50" + " instances start three times; the first time, their code is not yet compiled." + " A start that has not finished after 60 s is aborted and counts as 60 s." + " Their 1,225 TLS handshakes share the cores of this machine." + " Messages are 100 bytes long.");
+        page.paragraph("All instances run in one JVM, without Spring, each with its own connections to a"
+                + " server on this machine. Each figure comes from one trial, except that the 50"
+                + " instances start three times; the first time, their code is not yet compiled."
+                + " A start that has not finished after 60 s is aborted and counts as 60 s."
+                + " Their 1,225 TLS handshakes share the cores of this machine." + " Messages are 100 bytes long.");
         try (Database postgres = Database.postgres()) {
             new ResourceDatabasePopulator(new ClassPathResource(LockTable.SCRIPT)).execute(postgres.pool());
             measure("PostgreSQL", self -> DiscoveredInstance.StoreAccess.of(postgres, self));
@@ -53,14 +56,16 @@ public final class CopiesSuite {
         return page;
     }
 
-    private void measure(String store, Function<ProcessId, DiscoveredInstance.StoreAccess> access) throws InterruptedException {
+    private void measure(String store, Function<ProcessId, DiscoveredInstance.StoreAccess> access)
+            throws InterruptedException {
         Supplier<DiscoveredInstance> direct = () -> add(access, Loopback.transport(0));
         measureThreeInstances(store + ", direct links: ", direct);
         measureThreeInstances(store + ", through the store: ", () -> add(access, null));
         measureLargeCluster(store + ": ", direct);
     }
 
-    private DiscoveredInstance add(Function<ProcessId, DiscoveredInstance.StoreAccess> access, @Nullable StompTransport direct) {
+    private DiscoveredInstance add(
+            Function<ProcessId, DiscoveredInstance.StoreAccess> access, @Nullable StompTransport direct) {
         ProcessId self = new ProcessId("copy-" + started++, System.currentTimeMillis());
         DiscoveredInstance copy = new DiscoveredInstance(self, access.apply(self), direct);
         copies.add(copy);
@@ -89,16 +94,21 @@ public final class CopiesSuite {
                                 () -> IntStream.range(0, BURST_MESSAGES).forEach(i -> last.publish()),
                                 copy -> copy.received.sum() == 1 + BURST_MESSAGES)));
         copies.forEach(copy -> copy.latencies = new Latencies());
-        seconds(() -> publishAtFixedRate(last), copy -> copy.received.sum() == 1 + BURST_MESSAGES + 2 * MESSAGES_PER_SECOND);
+        seconds(
+                () -> publishAtFixedRate(last),
+                copy -> copy.received.sum() == 1 + BURST_MESSAGES + 2 * MESSAGES_PER_SECOND);
         copies.remove(last);
         goals.atMost(
                 setting + "median latency at 1,000 messages per second, ms",
                 50,
-                singleValue(Latencies.micros(copies.stream().map(copy -> copy.latencies).toList(), 0.5) / 1_000));
+                singleValue(Latencies.micros(
+                                copies.stream().map(copy -> copy.latencies).toList(), 0.5)
+                        / 1_000));
         goals.atMost(
                 setting + "seconds until a stopped instance is reported as gone",
                 1,
-                singleValue(seconds(last::leave, copy -> copy.members(member -> member.state() != MemberState.GONE) == 1)));
+                singleValue(seconds(
+                        last::leave, copy -> copy.members(member -> member.state() != MemberState.GONE) == 1)));
         last.close();
         closeAll();
     }
@@ -115,7 +125,8 @@ public final class CopiesSuite {
         List<Double> times = new ArrayList<>();
         for (int round = 0; round < 3 && !times.contains(TIMEOUT_SECONDS); round++) {
             closeAll();
-            List<DiscoveredInstance> cluster = Stream.generate(next).limit(LARGE_CLUSTER_SIZE).toList();
+            List<DiscoveredInstance> cluster =
+                    Stream.generate(next).limit(LARGE_CLUSTER_SIZE).toList();
             try {
                 times.add(seconds(
                         () -> cluster.forEach(DiscoveredInstance::start),
@@ -126,7 +137,9 @@ public final class CopiesSuite {
             }
         }
         goals.atMost(
-                setting + "seconds until 50 instances that start together are all linked directly", 10, Spread.of(times));
+                setting + "seconds until 50 instances that start together are all linked directly",
+                10,
+                Spread.of(times));
         TimeUnit.SECONDS.sleep(3);
         copies.forEach(copy -> copy.statements.reset());
         TimeUnit.SECONDS.sleep(IDLE_SECONDS);

@@ -1,8 +1,8 @@
 package io.coordination.benchmarks.peers;
 
-import io.coordination.benchmarks.loopback.Loopback;
 import io.coordination.benchmarks.loopback.Await;
 import io.coordination.benchmarks.loopback.LogSilencer;
+import io.coordination.benchmarks.loopback.Loopback;
 import io.coordination.election.CoordinatorBuilder;
 import io.coordination.election.GroupSettings;
 import io.coordination.election.InstanceCoordinator;

@@ -1,9 +1,9 @@
 package io.coordination.benchmarks.peers;
 
-import io.coordination.benchmarks.loopback.ChildProcess;
-import io.coordination.benchmarks.loopback.Loopback;
 import io.coordination.benchmarks.loopback.Await;
+import io.coordination.benchmarks.loopback.ChildProcess;
 import io.coordination.benchmarks.loopback.LogSilencer;
+import io.coordination.benchmarks.loopback.Loopback;
 import io.coordination.benchmarks.loopback.Redis;
 import io.coordination.benchmarks.report.Goals;
 import io.coordination.benchmarks.report.Latencies;
@@ -47,9 +47,12 @@ public final class FailoverSuite {
         LogSilencer.silence();
         Page page = new Page("How long there is no leader");
         page.list(List.of(
-                "Three processes on one machine, one of which leads, with a lease, session or lock of " + ElectionProcess.LEASE.toSeconds() + " s. All other settings are the defaults.",
-                "Killed: the time from `kill -9` until another process is notified that it leads." + " The lease may have been renewed shortly before or long before the kill.",
-                "Steps down: the time from the call until another process is notified." + " No work is in progress that would have to stop first.",
+                "Three processes on one machine, one of which leads, with a lease, session or lock of "
+                        + ElectionProcess.LEASE.toSeconds() + " s. All other settings are the defaults.",
+                "Killed: the time from `kill -9` until another process is notified that it leads."
+                        + " The lease may have been renewed shortly before or long before the kill.",
+                "Steps down: the time from the call until another process is notified."
+                        + " No work is in progress that would have to stop first.",
                 "The former leader is replaced before the next round."));
         double roundTrip = roundTripMillis();
         Map<Contestant, List<Double>> killed = new EnumMap<>(Contestant.class);

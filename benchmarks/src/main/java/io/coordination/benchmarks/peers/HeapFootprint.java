@@ -1,8 +1,8 @@
 package io.coordination.benchmarks.peers;
 
 import io.coordination.ProcessId;
-import io.coordination.benchmarks.loopback.Loopback;
 import io.coordination.benchmarks.loopback.Await;
+import io.coordination.benchmarks.loopback.Loopback;
 import io.coordination.benchmarks.report.Heap;
 import io.coordination.channel.PeerChannel;
 import io.coordination.channel.PeerChannelBuilder;
@@ -44,7 +44,10 @@ final class HeapFootprint {
     private static List<Lease> hold(Voters voters, String name) throws InterruptedException {
         List<Lease> leases = new ArrayList<>(LEASES);
         for (int i = 0; i < LEASES; i++) {
-            leases.add(voters.nodes().get(0).manager().acquire(Resource.of(name, Integer.toString(i)), Voters.LONG_WAIT_OPTIONS));
+            leases.add(voters.nodes()
+                    .get(0)
+                    .manager()
+                    .acquire(Resource.of(name, Integer.toString(i)), Voters.LONG_WAIT_OPTIONS));
         }
         return leases;
     }

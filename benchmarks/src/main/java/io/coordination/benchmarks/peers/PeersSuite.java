@@ -58,7 +58,10 @@ public final class PeersSuite {
                     List.of("", "µs", "99th percentile", "round trips"),
                     handOverRows(handOver));
             new Goals()
-                    .atMost("acquire, one client, in round trips", 2, acquireInRoundTrips(uncontended, Contestant.LEASE))
+                    .atMost(
+                            "acquire, one client, in round trips",
+                            2,
+                            acquireInRoundTrips(uncontended, Contestant.LEASE))
                     .atLeast("of Curator's throughput, one client", 3, throughputRatio(uncontended, Contestant.CURATOR))
                     .atLeast("of Curator's throughput, contended", 5, throughputRatio(contended, Contestant.CURATOR))
                     .atLeast("of Redisson's throughput, contended", 1, throughputRatio(contended, Contestant.REDISSON))
@@ -77,14 +80,31 @@ public final class PeersSuite {
 
     private static List<String> notes() {
         return List.of(
-                "ZooKeeper " + Machine.version(ZooKeeper.class) + ", Curator " + Machine.version(InterProcessMutex.class) + ", Redisson " + Machine.version(Redisson.class) + ", Hazelcast " + Machine.version(Hazelcast.class) + ". All run in one JVM on the loopback interface, except Redis, which runs as a" + " separate process.",
-                "A round trip is one message of " + RawEcho.BYTES + " bytes, the size of a lock request as a STOMP frame, from the JDK's WebSocket client" + " to Tomcat and back.",
-                "The lease is a 10 s grant from a majority of three fully linked voters, with a secret" + " and without TLS. It includes fencing tokens, renewal and a first-come, first-served" + " queue.",
-                "When several clients of one instance are waiting, the lease is handed from one to the" + " next without a message, each with its own token, up to eight times before another" + " waiting instance gets its turn. `RedisLockRegistry` lets only one client per" + " instance contact the server; with the other implementations, each client sends its" + " own requests.",
-                "ZooKeeper does not wait for the disk. Like the voters, it confirms a write once a" + " majority has it.",
-                "A single Redis without replicas has an easier task: it needs no consensus, and the" + " lock is lost if Redis fails.",
-                "Hazelcast's map grants a lock through the partition owner and one backup, so the" + " parts of a split cluster grant locks independently.",
-                "The lock is released immediately. Values outside brackets are the median of the" + " rounds; values in brackets are the minimum and maximum." + " Ratios compare results from the same round.");
+                "ZooKeeper " + Machine.version(ZooKeeper.class) + ", Curator "
+                        + Machine.version(InterProcessMutex.class) + ", Redisson " + Machine.version(Redisson.class)
+                        + ", Hazelcast " + Machine.version(Hazelcast.class)
+                        + ". All run in one JVM on the loopback interface, except Redis, which runs as a"
+                        + " separate process.",
+                "A round trip is one message of " + RawEcho.BYTES
+                        + " bytes, the size of a lock request as a STOMP frame, from the JDK's WebSocket client"
+                        + " to Tomcat and back.",
+                "The lease is a 10 s grant from a majority of three fully linked voters, with a secret"
+                        + " and without TLS. It includes fencing tokens, renewal and a first-come, first-served"
+                        + " queue.",
+                "When several clients of one instance are waiting, the lease is handed from one to the"
+                        + " next without a message, each with its own token, up to eight times before another"
+                        + " waiting instance gets its turn. `RedisLockRegistry` lets only one client per"
+                        + " instance contact the server; with the other implementations, each client sends its"
+                        + " own requests.",
+                "ZooKeeper does not wait for the disk. Like the voters, it confirms a write once a"
+                        + " majority has it.",
+                "A single Redis without replicas has an easier task: it needs no consensus, and the"
+                        + " lock is lost if Redis fails.",
+                "Hazelcast's map grants a lock through the partition owner and one backup, so the"
+                        + " parts of a split cluster grant locks independently.",
+                "The lock is released immediately. Values outside brackets are the median of the"
+                        + " rounds; values in brackets are the minimum and maximum."
+                        + " Ratios compare results from the same round.");
     }
 
     private static List<List<String>> rows(Map<Contestant, List<Trial>> trials) {
@@ -114,9 +134,7 @@ public final class PeersSuite {
     private void traffic(Page page) throws Exception {
         List<Traffic.Totals> sums = new Traffic(iteration.multipliedBy(60)).measure();
         List<String> labels = List.of(
-                "per minute without any lock",
-                "one client, per lock",
-                "8 clients contending for one name, per lock");
+                "per minute without any lock", "one client, per lock", "8 clients contending for one name, per lock");
         List<List<String>> rows = new ArrayList<>();
         for (int i = 0; i < sums.size(); i++) {
             Traffic.Totals sum = sums.get(i);
@@ -130,8 +148,8 @@ public final class PeersSuite {
                 "Traffic between three voters, over all links and in both directions",
                 List.of("", "STOMP frames", "WebSocket messages", "bytes over TCP"),
                 rows);
-        page.paragraph(
-                "Frames and messages are counted where a pipe writes them, and bytes by a relay in" + " front of each port. Idle traffic is subtracted from the per-lock figures.");
+        page.paragraph("Frames and messages are counted where a pipe writes them, and bytes by a relay in"
+                + " front of each port. Idle traffic is subtracted from the per-lock figures.");
     }
 
     private static Spread acquireInRoundTrips(Map<Contestant, List<Trial>> results, Contestant subject) {

@@ -43,7 +43,8 @@ final class Traffic {
      * acquisition and release while eight clients contend for the same name.
      */
     List<Totals> measure() throws Exception {
-        Voters voters = new Voters(inner -> new CountingTransport(inner, counts), port -> CountingRelay.inFrontOf(port, bytes));
+        Voters voters =
+                new Voters(inner -> new CountingTransport(inner, counts), port -> CountingRelay.inFrontOf(port, bytes));
         try {
             TimeUnit.SECONDS.sleep(1);
             long start = System.nanoTime();

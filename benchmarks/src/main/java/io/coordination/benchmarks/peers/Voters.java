@@ -1,8 +1,8 @@
 package io.coordination.benchmarks.peers;
 
 import io.coordination.ProcessId;
-import io.coordination.benchmarks.loopback.Loopback;
 import io.coordination.benchmarks.loopback.Await;
+import io.coordination.benchmarks.loopback.Loopback;
 import io.coordination.channel.PeerChannel;
 import io.coordination.channel.PeerChannelBuilder;
 import io.coordination.channel.Transport;
@@ -56,7 +56,8 @@ final class Voters implements Locks {
      * @param decorator wraps each transport
      * @param advertisedPort maps an instance's listening port to the port that other instances dial
      */
-    Voters(UnaryOperator<Transport> decorator, IntUnaryOperator advertisedPort) throws IOException, InterruptedException {
+    Voters(UnaryOperator<Transport> decorator, IntUnaryOperator advertisedPort)
+            throws IOException, InterruptedException {
         Map<String, URI> members = new TreeMap<>();
         Map<String, Integer> ports = new TreeMap<>();
         for (int i = 0; i < INSTANCES; i++) {

@@ -52,8 +52,9 @@ final class Crashes {
                     Spread.of(List.of(seconds.max())));
         }
         page.table(title, List.of("", "seconds"), rows);
-        page.paragraph(
-                "A process with one open operation is killed." + " The measurement ends at the first line of the rollback method, on a running instance" + " with the default settings. Locks are in PostgreSQL.");
+        page.paragraph("A process with one open operation is killed."
+                + " The measurement ends at the first line of the rollback method, on a running instance"
+                + " with the default settings. Locks are in PostgreSQL.");
     }
 
     private static void crash(Survivor survivor, Victim.Method method, long pauseMillis)

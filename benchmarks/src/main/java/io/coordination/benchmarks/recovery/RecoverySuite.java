@@ -98,18 +98,22 @@ public final class RecoverySuite {
     private void describe() {
         page.list(
                 List.of(
-                        "The servers are those of [stores](stores.md): each response takes " + Servers.DELAY.toMillis() + " ms, and the databases flush each commit.",
+                        "The servers are those of [stores](stores.md): each response takes " + Servers.DELAY.toMillis()
+                                + " ms, and the databases flush each commit.",
                         "The rows of a table take turns in one Spring Boot application, with the same pool and tables. Each thread sells to its own account, and waits for each result. The run fails unless each call has made exactly one sale, and none was refunded.",
                         "**`durable`** is `@AtomicOperation(durable = true, rollback = ...)` on the `@Transactional` method. It has `store: jdbc`, `coordination.operations.concurrency: "
                                 + Shop.CONCURRENCY
                                 + "`, and otherwise the default settings. With an `id` it also keeps each result, as DBOS does.",
                         "Each contender is warmed up until the JIT compiler is idle, for at most 45 s.",
-                        "The starter opens its usual connections in addition to the pool, so the" + " competing libraries get a second pool of the same size for their own" + " statements.",
+                        "The starter opens its usual connections in addition to the pool, so the"
+                                + " competing libraries get a second pool of the same size for their own"
+                                + " statements.",
                         "DBOS Transact " + Machine.version(DBOS.class)
                                 + " runs a workflow without a queue. Its one step calls the `@Transactional` method. That is cheaper than its transactional step, but a crash can repeat the sale.",
                         "db-scheduler " + Machine.version(Scheduler.class) + " has " + THREADS
                                 + " threads and `pollUsingLockAndFetch(1.0, 4.0)`. The caller schedules a task for now, calls `triggerCheckForDueExecutions`, and waits for a future in memory. The task deletes its row in the transaction of the sale.",
-                        "After a crash, the competing libraries run the work again, whereas the" + " starter undoes it.",
+                        "After a crash, the competing libraries run the work again, whereas the"
+                                + " starter undoes it.",
                         "Commits are the server's count of transactions that wrote something. Operations can share a commit. The starter closes finished operations in the background, so the last of those writes follow the timed part of a trial."));
     }
 }

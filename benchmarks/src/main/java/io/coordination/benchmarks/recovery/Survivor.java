@@ -62,7 +62,9 @@ final class Survivor implements AutoCloseable {
         refunded += openOperations;
         ledger.verifyRefunds(refunded);
         return new Recovery(
-                (times.firstBegin() - killedAt) / 1e9, (times.lastCommit() - killedAt) / 1e9, times.calls() - openOperations);
+                (times.firstBegin() - killedAt) / 1e9,
+                (times.lastCommit() - killedAt) / 1e9,
+                times.calls() - openOperations);
     }
 
     @Override

@@ -22,7 +22,10 @@ public final class ComparisonResult {
 
     /** Returns a subject's throughput as a fraction of its reference's throughput. Higher is better. */
     public Spread throughput(Subject subject) {
-        return Spread.ofPairs(of(reference(subject)).nanos, of(subject).nanos, (referenceNanos, subjectNanos) -> referenceNanos / subjectNanos);
+        return Spread.ofPairs(
+                of(reference(subject)).nanos,
+                of(subject).nanos,
+                (referenceNanos, subjectNanos) -> referenceNanos / subjectNanos);
     }
 
     List<List<String>> rows() {
@@ -33,9 +36,15 @@ public final class ComparisonResult {
             rows.add(List.of(
                     subject.label(),
                     Spread.of(measurements.nanos).format(),
-                    Spread.ofPairs(measurements.nanos, reference.nanos, (subjectNanos, referenceNanos) -> subjectNanos / referenceNanos)
+                    Spread.ofPairs(
+                                    measurements.nanos,
+                                    reference.nanos,
+                                    (subjectNanos, referenceNanos) -> subjectNanos / referenceNanos)
                             .format(),
-                    Spread.ofPairs(measurements.nanos, reference.nanos, (subjectNanos, referenceNanos) -> subjectNanos - referenceNanos)
+                    Spread.ofPairs(
+                                    measurements.nanos,
+                                    reference.nanos,
+                                    (subjectNanos, referenceNanos) -> subjectNanos - referenceNanos)
                             .format(),
                     Spread.number(Spread.of(measurements.bytes).median())));
         }

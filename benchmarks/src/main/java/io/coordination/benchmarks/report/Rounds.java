@@ -94,7 +94,8 @@ final class Rounds {
         }
         Collection<RunResult> results = new Runner(options.build()).run();
         if (results.size() != 1) {
-            throw new IllegalStateException("Expected exactly one benchmark named " + subject + ", but found " + results.size());
+            throw new IllegalStateException(
+                    "Expected exactly one benchmark named " + subject + ", but found " + results.size());
         }
         return results.iterator().next();
     }

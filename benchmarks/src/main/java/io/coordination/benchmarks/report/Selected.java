@@ -22,7 +22,8 @@ public final class Selected {
             selected.add(all.stream()
                     .filter(value -> value.name().equalsIgnoreCase(name.strip()))
                     .findFirst()
-                    .orElseThrow(() -> new IllegalArgumentException(variable + " must contain only values from " + all.toString().toLowerCase(Locale.ROOT) + ", but contains \"" + name + "\".")));
+                    .orElseThrow(() -> new IllegalArgumentException(variable + " must contain only values from "
+                            + all.toString().toLowerCase(Locale.ROOT) + ", but contains \"" + name + "\".")));
         }
         return selected;
     }

@@ -33,9 +33,7 @@ public record Spread(double min, double median, double max) {
 
     /** Formats the median, followed by the range in parentheses. */
     public String format() {
-        return min == max
-                ? number(median)
-                : number(median) + " (" + number(min) + " to " + number(max) + ")";
+        return min == max ? number(median) : number(median) + " (" + number(min) + " to " + number(max) + ")";
     }
 
     /** Formats a number with a precision that suits its magnitude. */

@@ -41,8 +41,10 @@ public final class StartUp {
         with.forEach(result -> threads.addAll(result.threads()));
         without.forEach(result -> threads.removeAll(result.threads()));
         Page page = new Page("Startup overhead of the starter");
-        page.paragraph(
-                "An application with Actuator, one bean and no web server." + " With the starter, two methods of the bean are locked." + " The time is measured from the start of the JVM until the application is ready, in " + pairs + " alternating pairs.");
+        page.paragraph("An application with Actuator, one bean and no web server."
+                + " With the starter, two methods of the bean are locked."
+                + " The time is measured from the start of the JVM until the application is ready, in " + pairs
+                + " alternating pairs.");
         page.table(
                 "Milliseconds",
                 List.of("", "until ready", "CPU time"),
@@ -62,7 +64,8 @@ public final class StartUp {
         return List.of(
                 label,
                 Spread.of(results.stream().map(StartupResult::millis).toList()).format(),
-                Spread.of(results.stream().map(StartupResult::cpuMillis).toList()).format());
+                Spread.of(results.stream().map(StartupResult::cpuMillis).toList())
+                        .format());
     }
 
     private static StartupResult start(Class<?> application) throws IOException, InterruptedException {

@@ -1,8 +1,8 @@
 package io.coordination.benchmarks.state;
 
 import com.github.oxo42.stateless4j.StateMachine;
-import io.coordination.benchmarks.report.ComparisonResult;
 import io.coordination.benchmarks.report.Comparison;
+import io.coordination.benchmarks.report.ComparisonResult;
 import io.coordination.benchmarks.report.Goals;
 import io.coordination.benchmarks.report.Heap;
 import io.coordination.benchmarks.report.Machine;
@@ -38,11 +38,13 @@ public final class StateSuite {
 
     public Page run() throws Exception {
         Page page = new Page("State transitions");
-        page.list(
-                List.of(
-                        "stateless4j " + Machine.version(StateMachine.class) + ", Spring Statemachine " + Machine.version(org.springframework.statemachine.StateMachine.class) + ", which is built for Spring 6.",
-                        "A door is opened and closed: two transitions without conditions or actions.",
-                        "stateless4j has no thread safety, rollback or history." + " It serves as the upper limit, measured under the lock that it requires."));
+        page.list(List.of(
+                "stateless4j " + Machine.version(StateMachine.class) + ", Spring Statemachine "
+                        + Machine.version(org.springframework.statemachine.StateMachine.class)
+                        + ", which is built for Spring 6.",
+                "A door is opened and closed: two transitions without conditions or actions.",
+                "stateless4j has no thread safety, rollback or history."
+                        + " It serves as the upper limit, measured under the lock that it requires."));
         measure(page);
         page.table(
                 "Heap bytes for each unused state machine",
@@ -60,8 +62,8 @@ public final class StateSuite {
     }
 
     private void measure(Page page) throws RunnerException {
-        ComparisonResult result =
-                comparison.addTo(page, List.of(STATELESS, STATE_MANAGER, SPRING), new Setting("One thread", 1, Map.of()));
+        ComparisonResult result = comparison.addTo(
+                page, List.of(STATELESS, STATE_MANAGER, SPRING), new Setting("One thread", 1, Map.of()));
         new Goals()
                 .atLeast("Throughput: ratio to stateless4j under a lock", 0.8, result.throughput(STATE_MANAGER))
                 .atMost(

@@ -99,7 +99,8 @@ final class DelayingRelay implements Closeable {
         }
     }
 
-    private static void deliver(BlockingQueue<Chunk> responses, Socket client) throws IOException, InterruptedException {
+    private static void deliver(BlockingQueue<Chunk> responses, Socket client)
+            throws IOException, InterruptedException {
         OutputStream out = new BufferedOutputStream(client.getOutputStream(), BUFFER_BYTES);
         for (Chunk chunk = responses.take(); chunk.bytes().length > 0; chunk = responses.take()) {
             for (long remaining = nanosUntilDue(chunk); remaining > 0; remaining = nanosUntilDue(chunk)) {

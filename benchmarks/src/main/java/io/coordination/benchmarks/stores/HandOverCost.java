@@ -46,8 +46,9 @@ final class HandOverCost implements Measurement {
                 List.of(
                         List.of(FEW + " instances", Spread.of(few).format()),
                         List.of(MANY + " instances", Spread.of(many).format())));
-        page.paragraph(
-                "Each instance has one thread, which holds the lock for " + HOLD.toMillis() + " ms and immediately requests it again. Each grant counts as a hand-over." + " The scripts are counted by `INFO commandstats`.");
+        page.paragraph("Each instance has one thread, which holds the lock for " + HOLD.toMillis()
+                + " ms and immediately requests it again. Each grant counts as a hand-over."
+                + " The scripts are counted by `INFO commandstats`.");
         goals.atMost(
                 "Scripts for each hand-over: ratio of " + MANY + " instances to " + FEW,
                 2,

@@ -63,7 +63,10 @@ final class HeldLeases implements Measurement {
                 "One instance holds " + formatCount(count) + " leases",
                 List.of("", "granted", "seconds to acquire", "lost"),
                 rows);
-        page.paragraph("The instance requests " + formatCount(CHUNK) + " leases at a time, and stops if one is refused. It then holds all of them for " + Spread.number(hold.toMillis() / 1e3) + " s. Each lease lasts " + Spread.number(options.lease().toMillis() / 1e3) + " s without a renewal. This is measured once.");
+        page.paragraph("The instance requests " + formatCount(CHUNK)
+                + " leases at a time, and stops if one is refused. It then holds all of them for "
+                + Spread.number(hold.toMillis() / 1e3) + " s. Each lease lasts "
+                + Spread.number(options.lease().toMillis() / 1e3) + " s without a renewal. This is measured once.");
     }
 
     private Result measure(Store store) throws Exception {

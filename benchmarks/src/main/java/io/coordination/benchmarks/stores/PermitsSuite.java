@@ -64,7 +64,8 @@ public final class PermitsSuite {
         LogSilencer.silence();
         Page page = new Page("Permits");
         page.list(List.of(
-                "The servers and instances are those of [stores](stores.md): each response takes " + Servers.DELAY.toMillis() + " ms, and the databases flush each commit.",
+                "The servers and instances are those of [stores](stores.md): each response takes "
+                        + Servers.DELAY.toMillis() + " ms, and the databases flush each commit.",
                 "The threads are spread over two instances, and all use one lock. A call takes a permit, sleeps for its work, and releases the permit.",
                 "Redisson " + Machine.version(Redisson.class)
                         + " has its own connections, and does not renew its permits."));

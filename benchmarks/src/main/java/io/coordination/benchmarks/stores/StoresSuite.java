@@ -22,10 +22,12 @@ public final class StoresSuite {
         LogSilencer.silence();
         Page page = new Page("Locks in a database and in Redis");
         page.list(List.of(
-                "The servers run on this machine, without replicas." + " A TCP relay delays each response by " + Servers.DELAY.toMillis() + " ms.",
+                "The servers run on this machine, without replicas." + " A TCP relay delays each response by "
+                        + Servers.DELAY.toMillis() + " ms.",
                 "PostgreSQL and MariaDB flush each commit to disk. Redis keeps nothing on disk.",
                 "Each instance is a Spring Boot application with Actuator and default settings, so its pool has 10 connections. All instances share one JVM.",
-                "The subjects are interleaved in each round. Each time covers one whole call, which" + " acquires and releases the lock.",
+                "The subjects are interleaved in each round. Each time covers one whole call, which"
+                        + " acquires and releases the lock.",
                 "A failed call counts in the times, but not in the rate."));
         Goals goals = new Goals();
         try (Servers servers = new Servers()) {

@@ -114,7 +114,9 @@ final class Throughput implements Measurement {
             if (subject.library().supports(setting.keys)) {
                 loads.put(
                         subject,
-                        setting.keys.load(setting.threads, setting.keys == Keys.HOT ? instanceLockers : instanceLockers.subList(0, 1)));
+                        setting.keys.load(
+                                setting.threads,
+                                setting.keys == Keys.HOT ? instanceLockers : instanceLockers.subList(0, 1)));
             }
         });
         return loads;

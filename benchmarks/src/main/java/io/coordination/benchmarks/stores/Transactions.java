@@ -40,7 +40,9 @@ final class Transactions implements Measurement {
             String heading = "Transactions on MariaDB";
             Map<String, Trials> results = schedule.measure(heading, loads, ITERATIONS);
             Trials.addTable(page, heading, "transactions", results);
-            page.paragraph("Each of " + THREADS + " threads reads and updates its own row. The key of the lock is the id of the row." + " The server responds after " + DELAY.toMillis() + " ms.");
+            page.paragraph("Each of " + THREADS
+                    + " threads reads and updates its own row. The key of the lock is the id of the row."
+                    + " The server responds after " + DELAY.toMillis() + " ms.");
             goals.atLeast(
                     "Transactions with `@WithLock`: ratio to those without",
                     0.75,

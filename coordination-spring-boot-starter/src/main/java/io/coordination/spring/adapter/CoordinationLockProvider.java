@@ -71,7 +71,9 @@ public class CoordinationLockProvider implements ExtensibleLockProvider {
         }
         ScheduledCalls calls = scheduled;
         ScheduledCall call = calls == null ? null : calls.enter(configuration.getName());
-        return call == null ? acquire(configuration) : ShedLockTick.lock(call, configuration, () -> acquire(configuration));
+        return call == null
+                ? acquire(configuration)
+                : ShedLockTick.lock(call, configuration, () -> acquire(configuration));
     }
 
     /** Makes scheduled calls claim their tick before they acquire a lock. */
@@ -96,7 +98,8 @@ public class CoordinationLockProvider implements ExtensibleLockProvider {
         try {
             lock = previous == null
                     ? hold(lease, configuration, null)
-                    : lockWithPrevious(previous, configuration).flatMap(previousLock -> hold(lease, configuration, previousLock));
+                    : lockWithPrevious(previous, configuration)
+                            .flatMap(previousLock -> hold(lease, configuration, previousLock));
             return lock;
         } finally {
             if (lock.isEmpty()) {
@@ -130,7 +133,9 @@ public class CoordinationLockProvider implements ExtensibleLockProvider {
     }
 
     private static Duration clamp(Duration time, Duration minimum) {
-        return time.compareTo(minimum) < 0 ? minimum : time.compareTo(LockOptions.LONGEST) > 0 ? LockOptions.LONGEST : time;
+        return time.compareTo(minimum) < 0
+                ? minimum
+                : time.compareTo(LockOptions.LONGEST) > 0 ? LockOptions.LONGEST : time;
     }
 
     private final class HeldLock extends AbstractSimpleLock {
@@ -159,7 +164,8 @@ public class CoordinationLockProvider implements ExtensibleLockProvider {
         protected Optional<SimpleLock> doExtend(LockConfiguration config) {
             Optional<SimpleLock> extended = previousLock == null
                     ? hold(lease, config, null)
-                    : previousLock.extend(config.getLockAtMostFor(), config.getLockAtLeastFor())
+                    : previousLock
+                            .extend(config.getLockAtMostFor(), config.getLockAtLeastFor())
                             .flatMap(previousLock -> hold(lease, config, previousLock));
             if (extended.isEmpty()) {
                 // ShedLock does not allow unlocking after a failed extension

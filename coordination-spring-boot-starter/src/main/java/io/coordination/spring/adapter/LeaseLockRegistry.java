@@ -115,7 +115,9 @@ public class LeaseLockRegistry implements ExpirableLockRegistry, RenewableLockRe
 
     private Resource resource(Object key) {
         if (!(key instanceof CharSequence || key instanceof UUID || key instanceof Number || key instanceof Enum)) {
-            throw new IllegalArgumentException("The key of a lock in \"" + name + "\" is a " + key.getClass().getName() + ", whose string form may differ between instances. Use a string, a UUID or a number.");
+            throw new IllegalArgumentException("The key of a lock in \"" + name + "\" is a "
+                    + key.getClass().getName()
+                    + ", whose string form may differ between instances. Use a string, a UUID or a number.");
         }
         String numberText = key instanceof Number number ? NumberText.of(number) : null;
         String text = key instanceof Enum<?> constant

@@ -14,7 +14,8 @@ import net.javacrumbs.shedlock.core.SimpleLock;
 record ShedLockTick(ScheduledCall call, SimpleLock lock) implements SimpleLock {
 
     /** Claims the tick and then acquires the lock. */
-    static Optional<SimpleLock> lock(ScheduledCall call, LockConfiguration configuration, Supplier<Optional<SimpleLock>> acquire) {
+    static Optional<SimpleLock> lock(
+            ScheduledCall call, LockConfiguration configuration, Supplier<Optional<SimpleLock>> acquire) {
         Duration maximum = configuration.getLockAtMostFor().compareTo(LockOptions.LONGEST) > 0
                 ? LockOptions.LONGEST
                 : configuration.getLockAtMostFor();

@@ -31,7 +31,10 @@ public final class SideBySide implements BeanPostProcessor {
         wrapped = HAS_INTEGRATION ? SideBySideRegistry.wrapIfNecessary(wrapped, name, locks) : wrapped;
         if (!wrapped.getClass().equals(bean.getClass())) {
             log.info(
-                    "The bean \"{}\" also acquires a lease for each lock." + " Once all instances do so, replace it with a CoordinationLockProvider, or with a" + " CoordinationLockRegistry of this name (LeaseLockRegistry with Spring Integration" + " 6).",
+                    "The bean \"{}\" also acquires a lease for each lock."
+                            + " Once all instances do so, replace it with a CoordinationLockProvider, or with a"
+                            + " CoordinationLockRegistry of this name (LeaseLockRegistry with Spring Integration"
+                            + " 6).",
                     name);
         }
         return wrapped;

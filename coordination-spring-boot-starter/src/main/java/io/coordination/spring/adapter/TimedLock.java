@@ -39,12 +39,14 @@ interface TimedLock extends Lock {
 
     @Override
     default Condition newCondition() {
-        throw new UnsupportedOperationException("Distributed locks do not support conditions. Publish a message instead.");
+        throw new UnsupportedOperationException(
+                "Distributed locks do not support conditions. Publish a message instead.");
     }
 
     private void requireEntered(boolean isEntered) {
         if (!isEntered) {
-            throw new ConcurrentModificationException("This thread has lost the lock " + this + " and cannot reenter it. Check what it has written in the meantime.");
+            throw new ConcurrentModificationException("This thread has lost the lock " + this
+                    + " and cannot reenter it. Check what it has written in the meantime.");
         }
     }
 }

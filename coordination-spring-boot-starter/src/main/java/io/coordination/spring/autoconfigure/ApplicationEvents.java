@@ -46,8 +46,10 @@ final class ApplicationEvents implements LockObserver, OperationObserver, Messag
     private final Executor executor;
     private final OrderedPublisher messages =
             new OrderedPublisher(MAX_PENDING_MESSAGES, "To keep every dead letter, define a bean of type DeadLetters.");
-    private final OrderedPublisher states = new OrderedPublisher(MAX_PENDING_CHANGES, "Query the state managers for the current states.");
-    private final OrderedPublisher members = new OrderedPublisher(MAX_PENDING_CHANGES, "Query the Channel for the current members.");
+    private final OrderedPublisher states =
+            new OrderedPublisher(MAX_PENDING_CHANGES, "Query the state managers for the current states.");
+    private final OrderedPublisher members =
+            new OrderedPublisher(MAX_PENDING_CHANGES, "Query the Channel for the current members.");
     /** Ids of operations whose rollback was published as failed while it was still running. */
     private final Set<String> abandonedRollbacks = ConcurrentHashMap.newKeySet();
 
@@ -145,7 +147,8 @@ final class ApplicationEvents implements LockObserver, OperationObserver, Messag
                 if (!isDropping) {
                     isDropping = true;
                     log.warn(
-                            "Event listeners are too slow: {} events are pending." + " {} is not published, nor are later events until the backlog shrinks. {}",
+                            "Event listeners are too slow: {} events are pending."
+                                    + " {} is not published, nor are later events until the backlog shrinks. {}",
                             maxPending,
                             event,
                             advice);

@@ -49,7 +49,10 @@ final class BracketNotationValidator {
             int end = following > 0 && name.contains(".") ? name.lastIndexOf('.') : name.length();
             problems.put(
                     parsedName,
-                    "This property is not bound to any setting. " + section.keyDescription() + " with characters other than letters, digits, - and _ must be written in brackets," + " and quoted in YAML: " + prefix + ".\"[" + name.substring(0, end) + "]\"" + name.substring(end) + ".");
+                    "This property is not bound to any setting. " + section.keyDescription()
+                            + " with characters other than letters, digits, - and _ must be written in brackets,"
+                            + " and quoted in YAML: " + prefix + ".\"[" + name.substring(0, end) + "]\""
+                            + name.substring(end) + ".");
         }
     }
 }

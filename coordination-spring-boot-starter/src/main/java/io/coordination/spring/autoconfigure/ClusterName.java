@@ -30,8 +30,9 @@ final class ClusterName {
         if (configured(properties, environment) != null) {
             return;
         }
-        String risk =
-                ", so this instance joins the cluster \"default\"." + " It links with every other unnamed application in the same store, and they receive" + " each other's messages.";
+        String risk = ", so this instance joins the cluster \"default\"."
+                + " It links with every other unnamed application in the same store, and they receive"
+                + " each other's messages.";
         if (properties.store() == Store.JDBC && properties.jdbc().application() != null) {
             log.warn("coordination.jdbc.application is empty{} Set coordination.peers.cluster.", risk);
         } else {

@@ -65,7 +65,10 @@ public final class CoordinationAutoConfiguration {
                             : "There is no RedisConnectionFactory. Add spring-boot-starter-data-redis, and set spring.data.redis.host.");
         }
         if (properties.store() == null) {
-            log.warn("Coordination is limited to this JVM: other instances of the application do not see its" + " locks. If there are several, set coordination.store=jdbc or redis, or list them in" + " coordination.peers.members. If there is only one, set coordination.store=local to" + " suppress this warning.");
+            log.warn("Coordination is limited to this JVM: other instances of the application do not see its"
+                    + " locks. If there are several, set coordination.store=jdbc or redis, or list them in"
+                    + " coordination.peers.members. If there is only one, set coordination.store=local to"
+                    + " suppress this warning.");
         }
         return new LocalLeaseStore(time);
     }

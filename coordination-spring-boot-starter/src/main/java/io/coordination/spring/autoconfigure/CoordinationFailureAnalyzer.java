@@ -18,7 +18,9 @@ final class CoordinationFailureAnalyzer extends AbstractFailureAnalyzer<Coordina
         if (cause instanceof LinkException) {
             return new FailureAnalysis(
                     String.valueOf(cause.getMessage()),
-                    "Fix the problem described above. With a database or Redis," + " coordination.peers.enabled=false starts the application without links." + " It then shares locks, but no messages.",
+                    "Fix the problem described above. With a database or Redis,"
+                            + " coordination.peers.enabled=false starts the application without links."
+                            + " It then shares locks, but no messages.",
                     cause);
         } else if (cause instanceof DataDirectoryException
                 || cause instanceof BootVersionCheck.UnsupportedBootException) {
@@ -26,12 +28,16 @@ final class CoordinationFailureAnalyzer extends AbstractFailureAnalyzer<Coordina
         } else if (cause instanceof SeveralLeaseStoresException) {
             return new FailureAnalysis(
                     String.valueOf(cause.getMessage()),
-                    "Remove all but one of these beans, or mark the one to use with @Primary." + " Two stores would each grant the same lock.",
+                    "Remove all but one of these beans, or mark the one to use with @Primary."
+                            + " Two stores would each grant the same lock.",
                     cause);
         } else if (cause instanceof InvalidAnnotationException) {
             return new FailureAnalysis(
                     String.valueOf(cause.getMessage()),
-                    "Change the annotations, or the settings under coordination, as described for each" + " problem. A method that Spring cannot intercept can acquire its lock or run its" + " operation programmatically: DistributedLockManager.run(...)," + " AtomicOperationExecutor.execute(...).",
+                    "Change the annotations, or the settings under coordination, as described for each"
+                            + " problem. A method that Spring cannot intercept can acquire its lock or run its"
+                            + " operation programmatically: DistributedLockManager.run(...),"
+                            + " AtomicOperationExecutor.execute(...).",
                     cause);
         }
         return null;
@@ -44,7 +50,10 @@ final class CoordinationFailureAnalyzer extends AbstractFailureAnalyzer<Coordina
 
         SeveralLeaseStoresException(Collection<String> beans) {
             super(
-                    "Locks need exactly one lease store, but the application defines " + beans.size() + ":" + beans.stream().map(bean -> System.lineSeparator() + "    - " + bean).collect(Collectors.joining()),
+                    "Locks need exactly one lease store, but the application defines " + beans.size() + ":"
+                            + beans.stream()
+                                    .map(bean -> System.lineSeparator() + "    - " + bean)
+                                    .collect(Collectors.joining()),
                     null);
         }
     }

@@ -140,19 +140,27 @@ public final class CoordinationMessagesAutoConfiguration {
                 .onClose(subscribers::finish);
     }
 
-    private static InvalidConfigurationPropertyValueException missingDatabaseException(Map<String, Publishing> publishing) {
+    private static InvalidConfigurationPropertyValueException missingDatabaseException(
+            Map<String, Publishing> publishing) {
         return new InvalidConfigurationPropertyValueException(
                 TOPICS,
                 publishing,
-                "Durable messages are written to the application's database, but there is no" + " DataSource, or several of which none is primary." + " Add spring-boot-starter-jdbc and set spring.datasource.url, name one in" + " coordination.jdbc.data-source, or set \"publish\" to after-commit." + MissingDataSourceAnalyzer.WITH_R2DBC);
+                "Durable messages are written to the application's database, but there is no"
+                        + " DataSource, or several of which none is primary."
+                        + " Add spring-boot-starter-jdbc and set spring.datasource.url, name one in"
+                        + " coordination.jdbc.data-source, or set \"publish\" to after-commit."
+                        + MissingDataSourceAnalyzer.WITH_R2DBC);
     }
 
-    private static void requireAutoConfiguredSynchronizer(Map<String, Publishing> publishing, ApplicationContext context) {
+    private static void requireAutoConfiguredSynchronizer(
+            Map<String, Publishing> publishing, ApplicationContext context) {
         if (!publishing.isEmpty() && !context.containsBean(SYNCHRONIZER)) {
             throw new InvalidConfigurationPropertyValueException(
                     TOPICS,
                     publishing,
-                    "The application defines its own CrossInstanceSynchronizer, which does not see the" + " publish settings of these topics. Call SynchronizerBuilder.publishing where it" + " is built, and remove \"publish\" from the properties.");
+                    "The application defines its own CrossInstanceSynchronizer, which does not see the"
+                            + " publish settings of these topics. Call SynchronizerBuilder.publishing where it"
+                            + " is built, and remove \"publish\" from the properties.");
         }
     }
 

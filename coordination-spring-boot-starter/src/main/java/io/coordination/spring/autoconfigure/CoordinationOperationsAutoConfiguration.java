@@ -88,7 +88,10 @@ public final class CoordinationOperationsAutoConfiguration {
                 Binder.get(environment).bind(PHASE_TIMEOUT, Duration.class).orElse(DEFAULT_PHASE_TIMEOUT);
         if (timeout.compareTo(phase) > 0) {
             log.warn(
-                    "Operations may keep running for {} during shutdown, but Spring waits only {} and" + " then stops the beans they depend on. Set {} to more than" + " coordination.operations.shutdown.timeout, leaving time to roll back canceled" + " operations.",
+                    "Operations may keep running for {} during shutdown, but Spring waits only {} and"
+                            + " then stops the beans they depend on. Set {} to more than"
+                            + " coordination.operations.shutdown.timeout, leaving time to roll back canceled"
+                            + " operations.",
                     timeout,
                     phase,
                     PHASE_TIMEOUT);

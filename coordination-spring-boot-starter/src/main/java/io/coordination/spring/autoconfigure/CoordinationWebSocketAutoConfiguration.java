@@ -88,19 +88,24 @@ public final class CoordinationWebSocketAutoConfiguration {
             throw new InvalidConfigurationPropertyValueException(
                     PROPERTY,
                     true,
-                    "The application relays to an external broker, which already reaches all" + " instances. Remove the property, or replace enableStompBrokerRelay with" + " enableSimpleBroker.");
+                    "The application relays to an external broker, which already reaches all"
+                            + " instances. Remove the property, or replace enableStompBrokerRelay with"
+                            + " enableSimpleBroker.");
         }
         if (!(users instanceof SpanningUserRegistry spanning)) {
             throw new InvalidConfigurationPropertyValueException(
                     PROPERTY,
                     true,
-                    "The userRegistry bean cannot be shared with other instances." + " Use Spring's default registry, and make sure that no BeanPostProcessor depends" + " on it.");
+                    "The userRegistry bean cannot be shared with other instances."
+                            + " Use Spring's default registry, and make sure that no BeanPostProcessor depends"
+                            + " on it.");
         }
         Channel channel = channels.getIfUnique();
         if (channel == null) {
             LoggerFactory.getLogger("io.coordination.websocket")
-                    .warn(
-                            "Frames reach only the browsers connected to this instance, because it has" + " no links. Set coordination.store=jdbc or redis, or list the instances in" + " coordination.peers.members.");
+                    .warn("Frames reach only the browsers connected to this instance, because it has"
+                            + " no links. Set coordination.store=jdbc or redis, or list the instances in"
+                            + " coordination.peers.members.");
             return null;
         }
         SpanningBroker broker = new SpanningBroker(simple, spanning, channel);

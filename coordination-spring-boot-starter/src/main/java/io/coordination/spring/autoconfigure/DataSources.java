@@ -193,11 +193,17 @@ final class DataSources {
             throw unsupported;
         } catch (RuntimeException e) {
             if (table == Table.MAILBOX) {
-                log.debug("The mailbox table could not be created. The mailbox logs a warning if it needs the" + " table.", e);
+                log.debug(
+                        "The mailbox table could not be created. The mailbox logs a warning if it needs the"
+                                + " table.",
+                        e);
                 return;
             }
             log.warn(
-                    "A table could not be created in the application's DataSource, which differs from" + " the one named by coordination.jdbc.data-source." + " The exception names the schema script. Run that script if transactions on this" + " DataSource use the fencing guard, exactly-once messages or shared states.",
+                    "A table could not be created in the application's DataSource, which differs from"
+                            + " the one named by coordination.jdbc.data-source."
+                            + " The exception names the schema script. Run that script if transactions on this"
+                            + " DataSource use the fencing guard, exactly-once messages or shared states.",
                     e);
         }
     }
@@ -276,7 +282,9 @@ final class DataSources {
             throw new InvalidConfigurationPropertyValueException(
                     PROPERTY,
                     jdbc.dataSource(),
-                    "This DataSource provides no connection at startup: " + refused.getMessage() + ". If it selects a database by tenant or user, name a DataSource for a single" + " database here, so that all instances share its locks.");
+                    "This DataSource provides no connection at startup: " + refused.getMessage()
+                            + ". If it selects a database by tenant or user, name a DataSource for a single"
+                            + " database here, so that all instances share its locks.");
         }
     }
 }

@@ -70,10 +70,14 @@ public final class DurableOperationsAutoConfiguration {
                 properties.operations().durable().settings(),
                 required(
                         journal,
-                        "The application must have a database for the journal of durable operations." + " Add spring-boot-starter-jdbc and set spring.datasource.url." + " If there are several DataSource beans, mark one as @Primary." + MissingDataSourceAnalyzer.WITH_R2DBC),
+                        "The application must have a database for the journal of durable operations."
+                                + " Add spring-boot-starter-jdbc and set spring.datasource.url."
+                                + " If there are several DataSource beans, mark one as @Primary."
+                                + MissingDataSourceAnalyzer.WITH_R2DBC),
                 required(
                         codec,
-                        "The application must have Jackson to serialize the arguments of durable" + " operations. " + JsonLibrary.HOW_TO_ADD),
+                        "The application must have Jackson to serialize the arguments of durable" + " operations. "
+                                + JsonLibrary.HOW_TO_ADD),
                 SingletonSupplier.of(executor::getObject)::obtain,
                 SingletonSupplier.of(locks::getObject)::obtain,
                 SingletonSupplier.of(() -> observers.orderedStream().toList())::obtain,

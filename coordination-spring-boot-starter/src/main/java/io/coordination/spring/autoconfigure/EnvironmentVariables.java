@@ -93,7 +93,9 @@ final class EnvironmentVariables {
         Map<ConfigurationPropertyName, ConfigurationProperty> added = new LinkedHashMap<>();
         for (NamedSection section : NamedSection.values()) {
             hidden.add(section.prefix());
-            under(section.prefix(), filtered).filter(EnvironmentVariables::isExplicit).forEach(each -> add(each, added));
+            under(section.prefix(), filtered)
+                    .filter(EnvironmentVariables::isExplicit)
+                    .forEach(each -> add(each, added));
             under(section.prefix(), filtered)
                     .filter(variable -> !isExplicit(variable))
                     .map(variable -> parse(section, variable))
@@ -178,7 +180,8 @@ final class EnvironmentVariables {
         }
         reject(
                 parsed.variable(),
-                "matches several names: " + matching + ". Reference a variable from the intended entry instead, such as ${MY_VARIABLE}.");
+                "matches several names: " + matching
+                        + ". Reference a variable from the intended entry instead, such as ${MY_VARIABLE}.");
         return null;
     }
 
@@ -203,7 +206,8 @@ final class EnvironmentVariables {
     /** Records a problem, unless a placeholder references the variable, in which case it may have any name. */
     private void reject(ConfigurationProperty variable, String reason) {
         String name = nameOf(variable);
-        if (explicitProperties.stream().noneMatch(each -> each.getValue().toString().contains("${" + name))) {
+        if (explicitProperties.stream()
+                .noneMatch(each -> each.getValue().toString().contains("${" + name))) {
             problems.put(variable.getName(), "The environment variable " + name + " " + reason);
         }
     }

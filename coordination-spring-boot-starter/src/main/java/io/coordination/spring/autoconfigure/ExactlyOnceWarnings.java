@@ -27,7 +27,12 @@ record ExactlyOnceWarnings(CoordinationProperties properties, List<Member> membe
             String logger = LOGGER + listener.name();
             LoggerFactory.getLogger(logger)
                     .warn(
-                            "The listener \"{}\" has exactlyOnce, which means once for each node id." + " {} To handle each message once in the whole application, use" + " @CausalListener(oncePerApplication = true) instead{}." + " If every instance must handle each message, give each instance a stable" + " coordination.node-id, and turn this warning off with" + " logging.level.{}=error.",
+                            "The listener \"{}\" has exactlyOnce, which means once for each node id."
+                                    + " {} To handle each message once in the whole application, use"
+                                    + " @CausalListener(oncePerApplication = true) instead{}."
+                                    + " If every instance must handle each message, give each instance a stable"
+                                    + " coordination.node-id, and turn this warning off with"
+                                    + " logging.level.{}=error.",
                             listener.name(),
                             reason,
                             isDurable
@@ -43,7 +48,8 @@ record ExactlyOnceWarnings(CoordinationProperties properties, List<Member> membe
         }
         boolean reachesOthers = properties.effectiveStore() != Store.LOCAL || (isDurable && !isEmbedded.getAsBoolean());
         return properties.nodeId() == null && reachesOthers
-                ? "The node id is the host name, so an additional instance, or a replacement with a" + " different host name, handles messages again."
+                ? "The node id is the host name, so an additional instance, or a replacement with a"
+                        + " different host name, handles messages again."
                 : null;
     }
 }

@@ -83,7 +83,10 @@ record HostNames(String host, String cluster) {
         } catch (OverlappingFileLockException heldInThisJvm) {
             return null;
         } catch (IOException readOnly) {
-            log.debug("Instances on this machine cannot lock their numbers, so only the store keeps their node" + " ids distinct", readOnly);
+            log.debug(
+                    "Instances on this machine cannot lock their numbers, so only the store keeps their node"
+                            + " ids distinct",
+                    readOnly);
             return numbered(number);
         }
     }

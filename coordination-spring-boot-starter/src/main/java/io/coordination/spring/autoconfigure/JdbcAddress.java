@@ -69,7 +69,9 @@ record JdbcAddress(
 
     private static Driver load(KnownDriver driver) {
         if (!ClassUtils.isPresent(driver.className(), null)) {
-            throw configurationError("Locks use JDBC alongside R2DBC, but the JDBC driver is missing. Add the dependency " + driver.dependency() + ".");
+            throw configurationError(
+                    "Locks use JDBC alongside R2DBC, but the JDBC driver is missing. Add the dependency "
+                            + driver.dependency() + ".");
         }
         return BeanUtils.instantiateClass(ClassUtils.resolveClassName(driver.className(), null), Driver.class);
     }

@@ -157,7 +157,8 @@ public final class JdbcLocksAutoConfiguration {
 
     @Bean(destroyMethod = "close")
     ThreadedLeaseStore coordinationLeaseStore(PolledLeaseStore store, LocalInstance own) {
-        return new ThreadedLeaseStore(store, "coordination-jdbc", DataSources.DATABASE_TIMEOUT, own.time(), own.scheduler());
+        return new ThreadedLeaseStore(
+                store, "coordination-jdbc", DataSources.DATABASE_TIMEOUT, own.time(), own.scheduler());
     }
 
     /** Removes old rows, because many applications lock keys that are never used again. */

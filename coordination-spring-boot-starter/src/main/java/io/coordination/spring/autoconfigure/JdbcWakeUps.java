@@ -28,8 +28,8 @@ record JdbcWakeUps(SharedWakeUps shared, @Nullable PostgresWakeUps postgres, boo
             return new JdbcWakeUps(SharedWakeUps.over(channel, self), null, mayBePostgres);
         }
         if (mayBePostgres && ClassUtils.isPresent("org.postgresql.PGConnection", JdbcWakeUps.class.getClassLoader())) {
-            PostgresWakeUps postgres =
-                    new PostgresWakeUps(connections.statements(), connections.dedicated(), self, DataSources.DATABASE_TIMEOUT);
+            PostgresWakeUps postgres = new PostgresWakeUps(
+                    connections.statements(), connections.dedicated(), self, DataSources.DATABASE_TIMEOUT);
             return new JdbcWakeUps(postgres.wakeUps(), postgres, true);
         }
         return new JdbcWakeUps(SharedWakeUps.partial(self), null, mayBePostgres);

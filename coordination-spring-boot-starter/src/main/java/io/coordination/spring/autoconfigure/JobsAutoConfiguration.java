@@ -81,7 +81,8 @@ public final class JobsAutoConfiguration {
         if (node.store().equals("local")) {
             return new LocalJobStore(TIME);
         }
-        String warning = LocalJobStore.CONSEQUENCES + " The store " + node.store() + " does not store jobs. Add a JobStore bean, or give each job a minimumHold.";
+        String warning = LocalJobStore.CONSEQUENCES + " The store " + node.store()
+                + " does not store jobs. Add a JobStore bean, or give each job a minimumHold.";
         LoggerFactory.getLogger("io.coordination.job").warn(warning);
         return new LocalJobStore(TIME, warning);
     }

@@ -63,11 +63,13 @@ final class Links {
         if (secret != null && secret.length() < Secret.SHORTEST) {
             // Only a warning, because release 0.2 accepted any secret
             log.warn(
-                    "The link secret has fewer than {} characters and can be guessed." + " Generate a longer coordination.peers.secret with: openssl rand -base64 32",
+                    "The link secret has fewer than {} characters and can be guessed."
+                            + " Generate a longer coordination.peers.secret with: openssl rand -base64 32",
                     Secret.SHORTEST);
         }
         if (Boolean.TRUE.equals(peers.ssl().legacyCipher()) && (secret != null || certificates != null)) {
-            log.warn("A process that registers as an instance of release 0.2 can link without a secret or" + " certificate. Remove coordination.peers.ssl.legacy-cipher=true after the update.");
+            log.warn("A process that registers as an instance of release 0.2 can link without a secret or"
+                    + " certificate. Remove coordination.peers.ssl.legacy-cipher=true after the update.");
         }
         return new LinkSecurity(secret, certificates, peers.ssl().legacyCipher());
     }
@@ -77,7 +79,9 @@ final class Links {
             return StringUtils.hasText(peers.address()) ? InetAddress.getByName(peers.address()) : null;
         } catch (UnknownHostException e) {
             throw new LinkException(
-                    "coordination.peers.address is \"" + peers.address() + "\", which is not an address of this machine." + " Set it to a local address, or remove it.",
+                    "coordination.peers.address is \"" + peers.address()
+                            + "\", which is not an address of this machine."
+                            + " Set it to a local address, or remove it.",
                     e);
         }
     }
@@ -104,7 +108,9 @@ final class Links {
                 .toList();
         if (!plain.isEmpty()) {
             log.warn(
-                    "Links to {} are not encrypted: the secret authenticates the instances, but does" + " not protect their traffic. On a network that others can reach, use wss and" + " coordination.peers.ssl.bundle.",
+                    "Links to {} are not encrypted: the secret authenticates the instances, but does"
+                            + " not protect their traffic. On a network that others can reach, use wss and"
+                            + " coordination.peers.ssl.bundle.",
                     plain);
         }
     }

@@ -39,7 +39,8 @@ final class MemberListValidator {
         if (!membersBySource.isEmpty() && !membersBySource.containsValue(allMembers)) {
             problems.put(
                     MEMBERS,
-                    "The members come from several property sources, none of which lists all of them: " + membersBySource + ". List all voters in one source, and add no members in the others.");
+                    "The members come from several property sources, none of which lists all of them: "
+                            + membersBySource + ". List all voters in one source, and add no members in the others.");
         }
     }
 

@@ -103,12 +103,15 @@ final class MessageSubscribers implements SubscriberRegistry {
                 && !joined.completeOnTimeout(false, JOIN_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                         .join()) {
             log.warn(
-                    "This instance has not joined the others within {} s." + " It is starting anyway, and may miss messages until it has joined." + " See /actuator/coordination for its links.",
+                    "This instance has not joined the others within {} s."
+                            + " It is starting anyway, and may miss messages until it has joined."
+                            + " See /actuator/coordination for its links.",
                     JOIN_TIMEOUT_SECONDS);
         }
         if (isIsolated && hasAny()) {
-            log.warn(
-                    "Messages reach only this instance, because it knows of no other instances." + " Keep coordination.peers.enabled on, list the instances in" + " coordination.peers.members, or ignore this warning if there is only one instance.");
+            log.warn("Messages reach only this instance, because it knows of no other instances."
+                    + " Keep coordination.peers.enabled on, list the instances in"
+                    + " coordination.peers.members, or ignore this warning if there is only one instance.");
         }
         warnAboutAmbiguousTypes(codec);
     }
@@ -146,7 +149,9 @@ final class MessageSubscribers implements SubscriberRegistry {
                                 .allMatch(second ->
                                         first == second || codec != null && codec.otherKind(first, second) != null)));
         typesByTopic.forEach((topic, types) -> log.warn(
-                "Listeners of the topic \"{}\" declare the types {}, which cannot be distinguished by" + " their properties. A listener may receive messages of another type and read them as" + " its own. Use a topic for each type, or a common interface with @JsonTypeInfo.",
+                "Listeners of the topic \"{}\" declare the types {}, which cannot be distinguished by"
+                        + " their properties. A listener may receive messages of another type and read them as"
+                        + " its own. Use a topic for each type, or a common interface with @JsonTypeInfo.",
                 topic,
                 types.stream().map(Class::getName).sorted().toList()));
     }

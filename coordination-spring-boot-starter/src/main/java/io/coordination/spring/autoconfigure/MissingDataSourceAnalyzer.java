@@ -36,7 +36,9 @@ final class MissingDataSourceAnalyzer extends AbstractFailureAnalyzer<NoSuchBean
             return null;
         }
         return new FailureAnalysis(
-                "The application needs a bean of type " + type.getSimpleName() + ", which runs in the JDBC transactions of its callers." + " There is no DataSource, or there are several and none is primary.",
+                "The application needs a bean of type " + type.getSimpleName()
+                        + ", which runs in the JDBC transactions of its callers."
+                        + " There is no DataSource, or there are several and none is primary.",
                 "Add spring-boot-starter-jdbc and set spring.datasource.url, or mark one DataSource as @Primary."
                         + WITH_R2DBC,
                 cause);

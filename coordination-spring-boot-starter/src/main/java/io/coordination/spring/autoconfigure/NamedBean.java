@@ -20,13 +20,15 @@ final class NamedBean {
                 throw new InvalidConfigurationPropertyValueException(
                         property,
                         null,
-                        "There are several beans of type " + type.getSimpleName() + ", and none is primary: " + candidates
-                                + ". Name one of them.");
+                        "There are several beans of type " + type.getSimpleName() + ", and none is primary: "
+                                + candidates + ". Name one of them.");
             }
         }
         if (!List.of(beans.getBeanNamesForType(type)).contains(name)) {
             throw new InvalidConfigurationPropertyValueException(
-                    property, name, "No " + type.getSimpleName() + " bean has this name. Available beans: " + candidates + ".");
+                    property,
+                    name,
+                    "No " + type.getSimpleName() + " bean has this name. Available beans: " + candidates + ".");
         }
         return beans.getBean(name, type);
     }

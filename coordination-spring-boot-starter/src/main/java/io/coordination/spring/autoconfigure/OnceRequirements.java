@@ -12,18 +12,21 @@ record OnceRequirements(MessageProperties properties, ListableBeanFactory beans)
     @Nullable
     String findProblem(String topic) {
         if (!properties.durableTopics().contains(topic)) {
-            return "oncePerApplication requires a durable topic. Set coordination.messages.topics[" + topic + "].publish=durable on all instances.";
+            return "oncePerApplication requires a durable topic. Set coordination.messages.topics[" + topic
+                    + "].publish=durable on all instances.";
         }
         DurableTopics topics = beans.getBeanProvider(DurableTopics.class).getIfAvailable();
         if (topics == null) {
-            return "oncePerApplication requires a JdbcOutbox. Add spring-boot-starter-jdbc and a DataSource," + " and do not define any other kind of Outbox." + MissingDataSourceAnalyzer.WITH_R2DBC;
+            return "oncePerApplication requires a JdbcOutbox. Add spring-boot-starter-jdbc and a DataSource,"
+                    + " and do not define any other kind of Outbox." + MissingDataSourceAnalyzer.WITH_R2DBC;
         }
         String problem = topics.tableProblem();
         if (problem != null) {
             return "oncePerApplication requires the tables for durable topics. " + problem;
         }
         return beans.getBeanProvider(PlatformTransactionManager.class).getIfUnique() == null
-                ? "oncePerApplication requires a transaction manager for the outbox's DataSource." + " Define one, or mark it as primary."
+                ? "oncePerApplication requires a transaction manager for the outbox's DataSource."
+                        + " Define one, or mark it as primary."
                 : null;
     }
 }

@@ -73,7 +73,8 @@ final class PeerReadiness implements ApplicationListener<AvailabilityChangeEvent
     }
 
     private void scheduleCheck(long decision) {
-        var unused = instance.scheduler().at(instance.time().now().nanos() + POLL_INTERVAL_NANOS, () -> checkReadiness(decision));
+        var unused = instance.scheduler()
+                .at(instance.time().now().nanos() + POLL_INTERVAL_NANOS, () -> checkReadiness(decision));
     }
 
     private boolean isReady() {

@@ -35,7 +35,9 @@ final class PeerRules {
             if (properties.effectiveStore() == Store.PEERS) {
                 rules.reject(
                         "peers.members",
-                        "With coordination.store=peers the instances vote on locks, but no voter is" + " listed. List all voters, including this one, for example" + " coordination.peers.members.box-a=ws://a:8090.");
+                        "With coordination.store=peers the instances vote on locks, but no voter is"
+                                + " listed. List all voters, including this one, for example"
+                                + " coordination.peers.members.box-a=ws://a:8090.");
             }
             if (properties.discovers()) {
                 checkPort();
@@ -49,7 +51,8 @@ final class PeerRules {
         if (peers.advertise() != null || !peers.direct()) {
             rules.reject(
                     peers.direct() ? "peers.advertise" : "peers.direct",
-                    "This property applies only to instances that discover each other through the" + " store. Remove either this property or coordination.peers.members.");
+                    "This property applies only to instances that discover each other through the"
+                            + " store. Remove either this property or coordination.peers.members.");
         }
         peers.members().forEach(this::checkMember);
         checkRole();
@@ -61,7 +64,8 @@ final class PeerRules {
     private void checkPort() {
         Integer port = peers.port();
         if (port != null && (port < 0 || port > MAX_PORT)) {
-            rules.reject("peers.port", "The port must be between 0 and " + MAX_PORT + ", where 0 selects any free port.");
+            rules.reject(
+                    "peers.port", "The port must be between 0 and " + MAX_PORT + ", where 0 selects any free port.");
         }
     }
 
@@ -76,11 +80,13 @@ final class PeerRules {
         boolean isWebSocket = "ws".equals(uri.getScheme()) || "wss".equals(uri.getScheme());
         if (!isWebSocket || uri.getHost() == null || uri.getPort() < 0) {
             throw new IllegalArgumentException(
-                    "The address must be ws://host:port, or wss://host:port with certificates, but was" + " \"" + address + "\".");
+                    "The address must be ws://host:port, or wss://host:port with certificates, but was" + " \""
+                            + address + "\".");
         }
         if (uri.getUserInfo() != null || uri.getQuery() != null || uri.getFragment() != null) {
             throw new IllegalArgumentException(
-                    "The address must consist only of a host, a port and an optional path, but was \"" + address + "\".");
+                    "The address must consist only of a host, a port and an optional path, but was \"" + address
+                            + "\".");
         }
     }
 
@@ -91,21 +97,26 @@ final class PeerRules {
         if (peers.role() == Role.WORKER && isListed) {
             rules.reject(
                     "peers.role",
-                    "\"" + node + "\" is a key of coordination.peers.members, which lists the voters " + keys + ". Remove it from the list on all instances, or remove the role.");
+                    "\"" + node + "\" is a key of coordination.peers.members, which lists the voters " + keys
+                            + ". Remove it from the list on all instances, or remove the role.");
         } else if (peers.role() != Role.WORKER && !isListed) {
             rules.reject(
                     "node-id",
-                    "\"" + node + "\" is not a key of coordination.peers.members, which contains " + keys + ". Set coordination.node-id to one of them, or coordination.peers.role=worker for" + " an instance without a vote." + environmentVariableHint(node));
+                    "\"" + node + "\" is not a key of coordination.peers.members, which contains " + keys
+                            + ". Set coordination.node-id to one of them, or coordination.peers.role=worker for"
+                            + " an instance without a vote." + environmentVariableHint(node));
         }
         if (peers.role() == Role.WORKER && !peers.workers() && properties.effectiveStore() == Store.PEERS) {
             rules.reject(
-                    "peers.workers", "This instance is a worker, but workers=false prevents workers from acquiring" + " locks.");
+                    "peers.workers",
+                    "This instance is a worker, but workers=false prevents workers from acquiring" + " locks.");
         }
     }
 
     private String environmentVariableHint(String node) {
         return peers.members().containsKey(node.toLowerCase(Locale.ROOT).replaceAll("[-_]", "."))
-                ? " This node id cannot be expressed in the name of an environment variable: list the" + " members in a configuration file or in SPRING_APPLICATION_JSON."
+                ? " This node id cannot be expressed in the name of an environment variable: list the"
+                        + " members in a configuration file or in SPRING_APPLICATION_JSON."
                 : "";
     }
 
@@ -116,7 +127,9 @@ final class PeerRules {
             if (!hasBundle) {
                 rules.reject(
                         "peers.secret",
-                        "Instances must authenticate each other. Give all of them the same secret," + " such as ${COORDINATION_SECRET} generated with: openssl rand -base64 32; or" + " set an SSL bundle in coordination.peers.ssl.bundle.");
+                        "Instances must authenticate each other. Give all of them the same secret,"
+                                + " such as ${COORDINATION_SECRET} generated with: openssl rand -base64 32; or"
+                                + " set an SSL bundle in coordination.peers.ssl.bundle.");
             }
         } else {
             try {

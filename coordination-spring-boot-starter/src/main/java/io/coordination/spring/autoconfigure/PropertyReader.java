@@ -47,12 +47,13 @@ final class PropertyReader extends AbstractBindHandler {
     private static final ConfigurationPropertyName PEERS = PropertyNames.ROOT.append("peers");
     private static final ConfigurationPropertyName APPLICATION = PropertyNames.ROOT.append("jdbc.application");
 
-    private static final String NOT_SET =
-            "The value refers to a variable or property that is not set on this instance." + " Set it, or provide a default: ${name:default}.";
+    private static final String NOT_SET = "The value refers to a variable or property that is not set on this instance."
+            + " Set it, or provide a default: ${name:default}.";
 
     private final Map<ConfigurationPropertyName, String> problems;
     private final PlaceholdersResolver placeholders;
-    private final NoUnboundElementsBindHandler unboundElementsHandler = new NoUnboundElementsBindHandler(BindHandler.DEFAULT);
+    private final NoUnboundElementsBindHandler unboundElementsHandler =
+            new NoUnboundElementsBindHandler(BindHandler.DEFAULT);
 
     /**
      * Transfers control from {@link #onStart} to {@link #onFailure}, the only handler method that can supply a missing
@@ -119,7 +120,11 @@ final class PropertyReader extends AbstractBindHandler {
         String text = textOf(property);
         if (result instanceof Duration && Quantities.isWithoutUnit(text)) {
             if (text.equals(property.getValue().toString())) {
-                add(name, property, "The duration must have a unit. Write " + text + "s, or " + text + "ms if you mean milliseconds.");
+                add(
+                        name,
+                        property,
+                        "The duration must have a unit. Write " + text + "s, or " + text
+                                + "ms if you mean milliseconds.");
             } else {
                 log.warn("{} is {} without a unit, and is read as {}ms. Add the unit.", name, text, text);
             }
@@ -148,7 +153,8 @@ final class PropertyReader extends AbstractBindHandler {
             add(
                     name,
                     context.getConfigurationProperty(),
-                    "All elements of a list must come from one property source, starting at [0]:" + " elements from several sources are not merged.");
+                    "All elements of a list must come from one property source, starting at [0]:"
+                            + " elements from several sources are not merged.");
         } else if (text.contains("${")) {
             add(name, property, NOT_SET);
         } else {
@@ -173,7 +179,9 @@ final class PropertyReader extends AbstractBindHandler {
                     .ifPresent(hidden -> add(
                             name,
                             find(name, context),
-                            "The value is empty and overrides \"" + textOf(hidden) + "\" from " + hidden.getOrigin() + ". Remove the empty value, or specify a store. " + PropertyValues.valuesOf(Store.class)));
+                            "The value is empty and overrides \"" + textOf(hidden) + "\" from " + hidden.getOrigin()
+                                    + ". Remove the empty value, or specify a store. "
+                                    + PropertyValues.valuesOf(Store.class)));
         }
     }
 
@@ -183,7 +191,9 @@ final class PropertyReader extends AbstractBindHandler {
             return new Binder(List.of()).bindOrCreate(name, target, null);
         }
         DefaultValue defaultValue = target.getAnnotation(DefaultValue.class);
-        return defaultValue == null || defaultValue.value().length == 0 ? null : defaultValue.value()[0];
+        return defaultValue == null || defaultValue.value().length == 0
+                ? null
+                : defaultValue.value()[0];
     }
 
     /** Marks a property as bound, because Spring Boot rejects unbound properties. */
@@ -228,7 +238,8 @@ final class PropertyReader extends AbstractBindHandler {
         if (source == null || STRICT_SOURCES.apply(source)) {
             add(name, property, "There is no such property. Did you mean " + nearest + "?");
         } else if (PropertyNames.isMisspelled(name, nearest)) {
-            log.warn("{} is ignored because there is no such property. Did you mean {}?", property.getOrigin(), nearest);
+            log.warn(
+                    "{} is ignored because there is no such property. Did you mean {}?", property.getOrigin(), nearest);
         }
     }
 

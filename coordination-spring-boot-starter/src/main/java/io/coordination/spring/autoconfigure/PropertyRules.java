@@ -85,7 +85,8 @@ record PropertyRules(CoordinationProperties properties, Errors errors) {
         if (reserved != null && operations.queueCapacity() > 0 && reserved >= operations.queueCapacity()) {
             reject(
                     "operations.reserved-for-critical",
-                    "At least one of the queue's " + operations.queueCapacity() + " slots must remain available to all operations.");
+                    "At least one of the queue's " + operations.queueCapacity()
+                            + " slots must remain available to all operations.");
         }
         validate("operations.offer-timeout", () -> sample.offerTimeout(operations.offerTimeout()));
         validate("operations.aging-interval", () -> sample.agingInterval(operations.agingInterval()));
@@ -118,7 +119,9 @@ record PropertyRules(CoordinationProperties properties, Errors errors) {
         validate(
                 prefix + "recovery-concurrency",
                 () -> new JournalSettings(sample, sample, 1, durable.recoveryConcurrency(), sample, sample));
-        validate(prefix + "retry-backoff", () -> new JournalSettings(sample, sample, 1, 1, durable.retryBackoff(), sample));
+        validate(
+                prefix + "retry-backoff",
+                () -> new JournalSettings(sample, sample, 1, 1, durable.retryBackoff(), sample));
         validate(
                 prefix + "maximum-retry-backoff",
                 () -> new JournalSettings(sample, sample, 1, 1, sample, durable.maximumRetryBackoff()));
@@ -148,9 +151,13 @@ record PropertyRules(CoordinationProperties properties, Errors errors) {
         validateIfSet(path + ".concurrency", topic.concurrency(), sample::withConcurrency);
         validateIfSet(path + ".attempts", topic.attempts(), sample::withAttempts);
         validateIfSet(
-                path + ".first-backoff", topic.firstBackoff(), backoff -> sample.withBackoff(backoff, sample.longestBackoff()));
+                path + ".first-backoff",
+                topic.firstBackoff(),
+                backoff -> sample.withBackoff(backoff, sample.longestBackoff()));
         validateIfSet(
-                path + ".longest-backoff", topic.longestBackoff(), backoff -> sample.withBackoff(sample.firstBackoff(), backoff));
+                path + ".longest-backoff",
+                topic.longestBackoff(),
+                backoff -> sample.withBackoff(sample.firstBackoff(), backoff));
         validateIfSet(path + ".timeout", topic.timeout(), sample::withTimeout);
     }
 
@@ -173,7 +180,9 @@ record PropertyRules(CoordinationProperties properties, Errors errors) {
         validate("jdbc.mailbox-table", () -> new MailboxTable(jdbc.mailboxTable()));
         validate("jdbc.job-table", () -> new JobTable(jdbc.jobTable(), ""));
         if (jdbc.dataSource() != null && jdbc.dataSource().isBlank()) {
-            reject("jdbc.data-source", "The value must not be blank. Specify a DataSource bean, or remove the property.");
+            reject(
+                    "jdbc.data-source",
+                    "The value must not be blank. Specify a DataSource bean, or remove the property.");
         }
     }
 

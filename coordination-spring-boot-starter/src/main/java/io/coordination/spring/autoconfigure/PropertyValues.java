@@ -45,9 +45,11 @@ final class PropertyValues {
         } else if (type.isEnum()) {
             return valuesOf(type);
         } else if (isSection(type)) {
-            return "This section must not have a value. Set the properties under it, such as " + PropertyNames.firstUnder(name) + ".";
+            return "This section must not have a value. Set the properties under it, such as "
+                    + PropertyNames.firstUnder(name) + ".";
         }
-        return "The value cannot be read as " + type.getSimpleName() + ": " + NestedExceptionUtils.getMostSpecificCause(bindFailure).getMessage();
+        return "The value cannot be read as " + type.getSimpleName() + ": "
+                + NestedExceptionUtils.getMostSpecificCause(bindFailure).getMessage();
     }
 
     static boolean isSection(Class<?> type) {

@@ -75,7 +75,10 @@ final class R2dbcUrl {
     }
 
     static RuntimeException untranslatable(String reason) {
-        return JdbcAddress.configurationError("Locks use JDBC alongside R2DBC, but the JDBC URL cannot be derived: " + reason + ". Set spring.datasource.url, spring.datasource.username and spring.datasource.password for" + " the same database, including its schema and TLS options." + " Spring Boot does not create a DataSource bean from them.");
+        return JdbcAddress.configurationError("Locks use JDBC alongside R2DBC, but the JDBC URL cannot be derived: "
+                + reason + ". Set spring.datasource.url, spring.datasource.username and spring.datasource.password for"
+                + " the same database, including its schema and TLS options."
+                + " Spring Boot does not create a DataSource bean from them.");
     }
 
     private JdbcAddress address() {

@@ -89,22 +89,29 @@ public final class RedisLocksAutoConfiguration {
                 throw new InvalidConfigurationPropertyValueException(
                         "coordination.redis.wait-replicas",
                         waitReplicas,
-                        "Jedis cannot wait for replicas. Use Lettuce, which is the default in Spring" + " Boot, or remove the property.");
+                        "Jedis cannot wait for replicas. Use Lettuce, which is the default in Spring"
+                                + " Boot, or remove the property.");
             }
             return new RedisLeaseStore(redis.dedicated(), redis.prefix, waitReplicas);
         }
 
         @Bean(destroyMethod = "close")
-        PolledLeaseStore coordinationPolledLeaseStore(RedisLeaseStore store, RedisWakeUps wakeUps, LocalInstance instance) {
+        PolledLeaseStore coordinationPolledLeaseStore(
+                RedisLeaseStore store, RedisWakeUps wakeUps, LocalInstance instance) {
             return new PolledLeaseStore(
-                    store, store::free, wakeUps.wakeUps(), "coordination-free-locks", instance.time(), instance.scheduler());
+                    store,
+                    store::free,
+                    wakeUps.wakeUps(),
+                    "coordination-free-locks",
+                    instance.time(),
+                    instance.scheduler());
         }
 
         @Bean(destroyMethod = "close")
         ThreadedLeaseStore coordinationLeaseStore(
                 PolledLeaseStore polled, LocalInstance instance, ObjectProvider<NodeIdClaim> claims) {
-            ThreadedLeaseStore store =
-                    new ThreadedLeaseStore(polled, "coordination-redis", TIMEOUT, instance.time(), instance.scheduler());
+            ThreadedLeaseStore store = new ThreadedLeaseStore(
+                    polled, "coordination-redis", TIMEOUT, instance.time(), instance.scheduler());
             Throwable connectionFailure = claims.stream()
                     .flatMap(claim -> claim.failure().stream())
                     .filter(failure -> failure instanceof DataAccessResourceFailureException

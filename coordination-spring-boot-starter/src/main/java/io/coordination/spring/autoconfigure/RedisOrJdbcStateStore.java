@@ -38,12 +38,15 @@ final class RedisOrJdbcStateStore implements SharedStateStore {
                     && redis.hasStates()) {
                 store = redis;
                 log.warn(
-                        "Shared states stay in Redis because the table {} is empty." + " Drop that table: instances of versions 0.1 and 0.2 would use it, and so" + " would this instance if the table had a row or Redis had no state.",
+                        "Shared states stay in Redis because the table {} is empty."
+                                + " Drop that table: instances of versions 0.1 and 0.2 would use it, and so"
+                                + " would this instance if the table had a row or Redis had no state.",
                         databases.jdbc.stateTable());
             } else {
                 store = databases.stateStore(database);
                 log.info(
-                        "Shared states stay in the database because it has the table {}." + " To store them in Redis, drop that table while no instance is running.",
+                        "Shared states stay in the database because it has the table {}."
+                                + " To store them in Redis, drop that table while no instance is running.",
                         databases.jdbc.stateTable());
             }
             delegate = store;

@@ -30,7 +30,8 @@ enum StateRows {
         } catch (BadSqlGrammarException missing) {
             return NO_TABLE;
         } catch (SQLException failure) {
-            throw new CannotGetJdbcConnectionException("Could not determine whether the database has the table " + table, failure);
+            throw new CannotGetJdbcConnectionException(
+                    "Could not determine whether the database has the table " + table, failure);
         }
     }
 }

@@ -62,7 +62,8 @@ final class StrictBinding implements ConfigurationPropertiesBindHandlerAdvisor {
         @Override
         public <T> @Nullable Bindable<T> onStart(
                 ConfigurationPropertyName name, Bindable<T> target, BindContext context) {
-            isCoordinationTarget = context.getDepth() == 0 && target.getType().resolve() == CoordinationProperties.class;
+            isCoordinationTarget =
+                    context.getDepth() == 0 && target.getType().resolve() == CoordinationProperties.class;
             if (!isCoordinationTarget) {
                 return super.onStart(name, target, context);
             }
@@ -101,8 +102,8 @@ final class StrictBinding implements ConfigurationPropertiesBindHandlerAdvisor {
         PlaceholdersResolver placeholders = placeholders(sources);
         FormattingConversionService applicationConverters = new FormattingConversionService();
         ApplicationConversionService.addBeans(applicationConverters, beans, ConfigurationPropertiesBinding.VALUE);
-        BindHandler handler =
-                new PropertyReader(new ValidationBindHandler(parent, new ProblemReporter(problems)), problems, placeholders);
+        BindHandler handler = new PropertyReader(
+                new ValidationBindHandler(parent, new ProblemReporter(problems)), problems, placeholders);
         return new Binder(
                         variables.sources(),
                         placeholders,
@@ -118,7 +119,8 @@ final class StrictBinding implements ConfigurationPropertiesBindHandlerAdvisor {
         List<PropertySource<?>> propertySources = new ArrayList<>();
         environment.getPropertySources().forEach(propertySources::add);
         for (ConfigurationPropertySource source : sources) {
-            if (source.getUnderlyingSource() instanceof PropertySource<?> additional && !propertySources.contains(additional)) {
+            if (source.getUnderlyingSource() instanceof PropertySource<?> additional
+                    && !propertySources.contains(additional)) {
                 propertySources.add(additional);
             }
         }

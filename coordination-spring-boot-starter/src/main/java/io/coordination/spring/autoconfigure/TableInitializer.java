@@ -176,7 +176,9 @@ final class TableInitializer extends AbstractScriptDatabaseInitializer implement
         try (Connection connection = dataSource.getConnection()) {
             JdbcLeaseStore.checkDatabase(connection);
         } catch (IllegalStateException unsupported) {
-            String reason = "The script for the table " + name + " supports PostgreSQL, MariaDB, MySQL and H2, and fails on this database." + " The table is required only by the features that use it." + advice;
+            String reason = "The script for the table " + name
+                    + " supports PostgreSQL, MariaDB, MySQL and H2, and fails on this database."
+                    + " The table is required only by the features that use it." + advice;
             if (isRequired) {
                 throw new InvalidConfigurationPropertyValueException(
                         "coordination.jdbc.initialize-schema", "always", reason);
@@ -222,7 +224,8 @@ final class TableInitializer extends AbstractScriptDatabaseInitializer implement
                 return scripts;
             });
         } catch (SQLException connectionFailure) {
-            throw new CannotGetJdbcConnectionException("Could not obtain a connection to create the table " + name, connectionFailure);
+            throw new CannotGetJdbcConnectionException(
+                    "Could not obtain a connection to create the table " + name, connectionFailure);
         }
     }
 

@@ -24,7 +24,8 @@ final class TopicSettings {
     private static final Logger log = LoggerFactory.getLogger(TopicSettings.class);
 
     private static final String EXACT_NAME_ADVICE =
-            " A durable topic must be configured with its exact name: add an entry under" + " coordination.messages.topics in a configuration file or in SPRING_APPLICATION_JSON.";
+            " A durable topic must be configured with its exact name: add an entry under"
+                    + " coordination.messages.topics in a configuration file or in SPRING_APPLICATION_JSON.";
 
     private final Map<String, Topic> topics;
     private final Set<String> durable;
@@ -64,7 +65,8 @@ final class TopicSettings {
         List<String> problems = new ArrayList<>(variables.ambiguities(subscribed));
         for (Variable variable : variables.byLetters().values()) {
             if (durable.contains(variable.entry()) && !isExact(variable, variable.matching(subscribed))) {
-                problems.add("The environment variable " + variable.name() + " is read as a setting of the topic \"" + variable.entry() + "\", which has no listener on this instance." + EXACT_NAME_ADVICE);
+                problems.add("The environment variable " + variable.name() + " is read as a setting of the topic \""
+                        + variable.entry() + "\", which has no listener on this instance." + EXACT_NAME_ADVICE);
             }
         }
         if (!problems.isEmpty()) {
@@ -74,7 +76,8 @@ final class TopicSettings {
         topics.keySet().stream()
                 .filter(topic -> !used.contains(topic))
                 .forEach(topic -> log.debug(
-                        "coordination.messages.topics has settings for the topic \"{}\", which has no" + " subscriber at startup",
+                        "coordination.messages.topics has settings for the topic \"{}\", which has no"
+                                + " subscriber at startup",
                         topic));
     }
 

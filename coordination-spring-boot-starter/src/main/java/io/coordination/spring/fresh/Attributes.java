@@ -28,7 +28,8 @@ final class Attributes {
     private Attributes() {}
 
     /** Compares a value with an earlier value of the same attribute. */
-    static boolean isSame(Type type, @Nullable Object first, @Nullable Object second, SessionFactoryImplementor factory) {
+    static boolean isSame(
+            Type type, @Nullable Object first, @Nullable Object second, SessionFactoryImplementor factory) {
         return isSame(type, first, second, factory, Collections.BY_IDENTITY);
     }
 
@@ -73,7 +74,8 @@ final class Attributes {
                             collections);
         }
         return type.isEqual(first, second, factory)
-                || (type instanceof BasicType<?> basic && Objects.deepEquals(toStoredValue(basic, first), toStoredValue(basic, second)));
+                || (type instanceof BasicType<?> basic
+                        && Objects.deepEquals(toStoredValue(basic, first), toStoredValue(basic, second)));
     }
 
     /** After a flush, a replaced collection remains in the loaded state but no longer has a role. */

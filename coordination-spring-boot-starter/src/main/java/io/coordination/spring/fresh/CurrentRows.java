@@ -34,7 +34,8 @@ final class CurrentRows implements AutoCloseable {
                 .openSession();
         copySession.setCacheMode(CacheMode.IGNORE);
         copySession.setFetchBatchSize(batchSize);
-        List.copyOf(copySession.getLoadQueryInfluencers().getEnabledFilterNames()).forEach(copySession::disableFilter);
+        List.copyOf(copySession.getLoadQueryInfluencers().getEnabledFilterNames())
+                .forEach(copySession::disableFilter);
         session.getLoadQueryInfluencers()
                 .getEnabledFilterNames()
                 .forEach(name -> enable(session.getEnabledFilter(name)));

@@ -61,7 +61,8 @@ enum DriverStatus {
             }
             return hasBegun.test(value);
         } catch (ReflectiveOperationException | RuntimeException incompatibleVersion) {
-            log.debug("Cannot determine from the {} driver whether its transaction has begun", this, incompatibleVersion);
+            log.debug(
+                    "Cannot determine from the {} driver whether its transaction has begun", this, incompatibleVersion);
             return true;
         }
     }

@@ -36,7 +36,8 @@ final class HibernateSessions {
     private final StaleReadWarnings warnings;
     private final TransactionSnapshots snapshots;
     private final SessionConnections connections = new SessionConnections();
-    private final Map<SessionImplementor, SessionState> sessionStates = Collections.synchronizedMap(new WeakHashMap<>());
+    private final Map<SessionImplementor, SessionState> sessionStates =
+            Collections.synchronizedMap(new WeakHashMap<>());
 
     /** Accessed only by the session's thread. */
     private static final class SessionState {
@@ -60,10 +61,7 @@ final class HibernateSessions {
         SessionImplementor session = (SessionImplementor) delegate;
         PersistenceContext context = session.getPersistenceContextInternal();
         SessionState state = sessionStates.computeIfAbsent(session, unused -> new SessionState());
-        if (state.isRefreshing
-                || context.isFlushing()
-                || context.getCascadeLevel() > 0
-                || !context.isLoadFinished()) {
+        if (state.isRefreshing || context.isFlushing() || context.getCascadeLevel() > 0 || !context.isLoadFinished()) {
             // An entity listener is acquiring the lock, and Hibernate must not be re-entered
             return;
         }
@@ -135,7 +133,10 @@ final class HibernateSessions {
         } catch (RuntimeException mappingFailure) {
             // The session is unmodified, so the application behaves as it would without the comparison
             warnings.report(
-                    StaleRead.NOT_READABLE, lease, sameTypeEntities.get(0).persister().getEntityName(), mappingFailure);
+                    StaleRead.NOT_READABLE,
+                    lease,
+                    sameTypeEntities.get(0).persister().getEntityName(),
+                    mappingFailure);
         }
     }
 }

@@ -79,9 +79,7 @@ final class StaleReadWarnings {
             // The lease of an annotated method outlives the method, so it does not show which code is suspending the
             // transaction
             hasOwnTransaction = hasOwnTransaction
-                    || (key.method().isProxied()
-                            ? key.method().equals(LockingMethod.current())
-                            : isHeld(lease));
+                    || (key.method().isProxied() ? key.method().equals(LockingMethod.current()) : isHeld(lease));
         }
 
         @Override

@@ -57,7 +57,10 @@ final class TransactionSnapshots implements LockedWorkListener {
             }
         } catch (SQLException failure) {
             // The caller's next statement reports a broken connection or transaction
-            log.debug("Cannot determine the isolation level of the transaction around the lock {}", lease.resource(), failure);
+            log.debug(
+                    "Cannot determine the isolation level of the transaction around the lock {}",
+                    lease.resource(),
+                    failure);
         }
     }
 

@@ -30,7 +30,9 @@ public final class CronTimes {
         String text = String.join(" ", fields) + (namedZone == null ? "" : " in " + namedZone.getId());
         return new Schedule.Cron(
                 text,
-                runsEveryHour(fields) ? after -> nextByElapsedTime(cron, zone, after) : after -> nextByTimeOfDay(cron, zone, after));
+                runsEveryHour(fields)
+                        ? after -> nextByElapsedTime(cron, zone, after)
+                        : after -> nextByTimeOfDay(cron, zone, after));
     }
 
     private static boolean runsEveryHour(String[] fields) {

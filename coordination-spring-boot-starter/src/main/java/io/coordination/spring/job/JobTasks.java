@@ -138,7 +138,8 @@ public final class JobTasks {
         String lock = jobMethod.job.lock();
         String name = names.acquire(lock, jobMethod.method);
         // Jobs that share a lock wait for each other
-        JobSettings settings = jobMethod.job.settings().withWaitsForLock(!name.equals(lock) && !jobMethod.job.hasMinimumHold());
+        JobSettings settings =
+                jobMethod.job.settings().withWaitsForLock(!name.equals(lock) && !jobMethod.job.hasMinimumHold());
         JobRegistry.Registration registration = registry.add(name, settings, schedule, initialDelay, firing -> {
             Runnable run = () -> {
                 if (!firing.endIfTaken()) {

@@ -116,7 +116,9 @@ final class Jackson2Mapper implements Mapper {
                         json.writeFieldName(text.apply(key));
                     }
                 }));
-        return new Jackson2Mapper(new CopiedObjectMapper(mapper).registerModule(module).setPropertyNamingStrategy(new LowerCaseStrategy()));
+        return new Jackson2Mapper(new CopiedObjectMapper(mapper)
+                .registerModule(module)
+                .setPropertyNamingStrategy(new LowerCaseStrategy()));
     }
 
     @Override

@@ -44,7 +44,8 @@ final class Jackson2Modules {
                 .addSerializer(Month.class, ToStringSerializer.instance)
                 .addDeserializer(
                         Month.class,
-                        stringDeserializer(text -> text.matches("\\d+") ? Month.of(Integer.parseInt(text)) : Month.valueOf(text)));
+                        stringDeserializer(
+                                text -> text.matches("\\d+") ? Month.of(Integer.parseInt(text)) : Month.valueOf(text)));
     }
 
     /**
@@ -59,7 +60,8 @@ final class Jackson2Modules {
                         return Locale.ROOT.equals(locale) ? "" : ((Locale) locale).toLanguageTag();
                     }
                 })
-                .addDeserializer(Locale.class, stringDeserializer(text -> Locale.forLanguageTag(text.replace('_', '-'))));
+                .addDeserializer(
+                        Locale.class, stringDeserializer(text -> Locale.forLanguageTag(text.replace('_', '-'))));
     }
 
     /** The starter's own records use these two types, and the application may not have the {@code java.time} module. */

@@ -35,7 +35,8 @@ final class JsonPayloads implements PayloadCodec {
         }
         Object value = mapper.read(array, offset, length, type);
         if (value == null) {
-            throw new IllegalArgumentException("The payload must be a value of " + type.getTypeName() + ", but is null.");
+            throw new IllegalArgumentException(
+                    "The payload must be a value of " + type.getTypeName() + ", but is null.");
         }
         return value;
     }

@@ -97,8 +97,9 @@ final class AnnotatedMethods implements JobFinder {
     private MethodCall read(MethodInvocation invocation) {
         Object target = invocation.getThis();
         Class<?> type = target == null ? Proxy.class : AopUtils.getTargetClass(target);
-        Class<?> targetClass =
-                ProxyMethod.isGeneratedImplementation(type) ? invocation.getMethod().getDeclaringClass() : type;
+        Class<?> targetClass = ProxyMethod.isGeneratedImplementation(type)
+                ? invocation.getMethod().getDeclaringClass()
+                : type;
         Method specific = AopUtils.getMostSpecificMethod(invocation.getMethod(), targetClass);
         // The target class of a repository does not implement the interface that carries the annotation
         Method method = isIntercepted(specific) ? specific : invocation.getMethod();
@@ -146,7 +147,8 @@ final class AnnotatedMethods implements JobFinder {
             problems.add(violation + ".");
         }
         var lockAttributes = new AnnotationAttributes(beans, method, targetClass, new ArrayList<>());
-        LockedMethod lock = withLocks.isEmpty() ? null : LockedMethod.read(withLocks, lockAttributes, configured, locks);
+        LockedMethod lock =
+                withLocks.isEmpty() ? null : LockedMethod.read(withLocks, lockAttributes, configured, locks);
         JobMethod job = lock == null ? null : JobMethod.read(lock, withLocks, lockAttributes, scheduled);
         if (job != null) {
             hasReadJob = true;
@@ -159,9 +161,15 @@ final class AnnotatedMethods implements JobFinder {
 
         boolean hasMultipleAnnotations =
                 Stream.of(lock, atomic, leaderOnly).filter(Objects::nonNull).count() > 1;
-        lockAttributes.problems().forEach(problem -> problems.add(hasMultipleAnnotations ? "@WithLock: " + problem : problem));
-        operationAttributes.problems().forEach(problem -> problems.add(hasMultipleAnnotations ? "@AtomicOperation: " + problem : problem));
-        leaderAttributes.problems().forEach(problem -> problems.add(hasMultipleAnnotations ? "@LeaderOnly: " + problem : problem));
+        lockAttributes
+                .problems()
+                .forEach(problem -> problems.add(hasMultipleAnnotations ? "@WithLock: " + problem : problem));
+        operationAttributes
+                .problems()
+                .forEach(problem -> problems.add(hasMultipleAnnotations ? "@AtomicOperation: " + problem : problem));
+        leaderAttributes
+                .problems()
+                .forEach(problem -> problems.add(hasMultipleAnnotations ? "@LeaderOnly: " + problem : problem));
         OperationGraph.Declaration declared = operation == null ? null : operation.declared();
         return problems.size() == initialProblemCount
                 ? new AnnotatedMethod(lock, operation, leader, job, declared)

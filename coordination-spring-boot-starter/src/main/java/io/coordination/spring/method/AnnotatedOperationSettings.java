@@ -59,12 +59,16 @@ final class AnnotatedOperationSettings {
     private void duration(
             String attribute, String text, BiFunction<OperationOptions, Duration, OperationOptions> change) {
         OperationOptions defaults = OperationOptions.defaults();
-        add(attributes.duration(attribute, text, value -> Objects.requireNonNull(change.apply(defaults, value))), change);
+        add(
+                attributes.duration(attribute, text, value -> Objects.requireNonNull(change.apply(defaults, value))),
+                change);
     }
 
     private void number(String attribute, int number, BiFunction<OperationOptions, Integer, OperationOptions> change) {
         OperationOptions defaults = OperationOptions.defaults();
-        add(attributes.number(attribute, number, value -> Objects.requireNonNull(change.apply(defaults, value))), change);
+        add(
+                attributes.number(attribute, number, value -> Objects.requireNonNull(change.apply(defaults, value))),
+                change);
     }
 
     private <T> void add(@Nullable T value, BiFunction<OperationOptions, T, OperationOptions> change) {

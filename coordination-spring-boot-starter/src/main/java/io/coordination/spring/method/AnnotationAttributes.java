@@ -47,7 +47,8 @@ record AnnotationAttributes(ConfigurableBeanFactory beans, Method method, Class<
         // Checked even if the application allows unresolvable placeholders, because such a lock name is always a
         // mistake
         if (resolved != null && resolved.contains("${")) {
-            problems.add(attribute + " = \"" + text + "\" refers to an undefined property. Define it, or specify a default: ${property:default}.");
+            problems.add(attribute + " = \"" + text
+                    + "\" refers to an undefined property. Define it, or specify a default: ${property:default}.");
         }
         return resolved == null ? "" : resolved;
     }
@@ -70,7 +71,9 @@ record AnnotationAttributes(ConfigurableBeanFactory beans, Method method, Class<
     }
 
     private void rejectExpression(String attribute, String text) {
-        problems.add(attribute + " = \"" + text + "\" contains an expression, but must be the same for all calls." + " Use a key for values that differ between calls, such as @WithLock(name = \"order\", key =" + " \"#id\"), and ${...} for properties.");
+        problems.add(attribute + " = \"" + text + "\" contains an expression, but must be the same for all calls."
+                + " Use a key for values that differ between calls, such as @WithLock(name = \"order\", key ="
+                + " \"#id\"), and ${...} for properties.");
     }
 
     @Nullable

@@ -85,7 +85,9 @@ final class AnnotationValidator implements SmartInitializingSingleton {
         String[] executors = beans.getBeanNamesForType(AtomicOperationExecutor.class, true, false);
         if (executors.length > 1
                 && beans.getBeanProvider(AtomicOperationExecutor.class).getIfUnique() == null) {
-            problems.add(operations.firstLocation() + ": cannot determine the executor for this and all other annotated operations, because" + " there are several beans: " + String.join(", ", executors) + ". Mark one of them as @Primary.");
+            problems.add(operations.firstLocation()
+                    + ": cannot determine the executor for this and all other annotated operations, because"
+                    + " there are several beans: " + String.join(", ", executors) + ". Mark one of them as @Primary.");
         }
     }
 
@@ -155,7 +157,9 @@ final class AnnotationValidator implements SmartInitializingSingleton {
                 && lock.whenBusy() == WhenBusy.SKIP
                 && !lock.options().minimumHold().isZero()) {
             log.warn(
-                    "{}: calls with any arguments share the lock \"{}\", so each call during its" + " minimum hold is skipped. To lock each argument separately, add a key to the" + " annotation, such as key = \"#p0\".",
+                    "{}: calls with any arguments share the lock \"{}\", so each call during its"
+                            + " minimum hold is skipped. To lock each argument separately, add a key to the"
+                            + " annotation, such as key = \"#p0\".",
                     location,
                     lock.name());
         }

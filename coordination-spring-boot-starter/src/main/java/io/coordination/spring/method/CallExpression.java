@@ -64,7 +64,9 @@ record CallExpression(
         var configuration =
                 new SpelParserConfiguration(compiler, attributes.beans().getBeanClassLoader());
         try {
-            return problems.size() > initialProblemCount ? null : new SpelExpressionParser(configuration).parseRaw(text);
+            return problems.size() > initialProblemCount
+                    ? null
+                    : new SpelExpressionParser(configuration).parseRaw(text);
         } catch (ParseException | IllegalStateException ex) {
             problems.add(source + " is not a SpEL expression: " + ex.getMessage()
                     + ". Write #argument.property, or a constant in single quotes.");

@@ -67,7 +67,9 @@ final class CallExpressionRules {
         }
         missingSteps.forEach(problem -> problems.add(source + " " + problem + "."));
         for (String problem : violations) {
-            problems.add(source + " " + problem + ". Refer to an argument as #name, and put a constant in single quotes: \"'" + source.text().replace("'", "") + "'\".");
+            problems.add(
+                    source + " " + problem + ". Refer to an argument as #name, and put a constant in single quotes: \"'"
+                            + source.text().replace("'", "") + "'\".");
         }
     }
 
@@ -144,7 +146,9 @@ final class CallExpressionRules {
             return;
         }
         if (namesAreMissing) {
-            violations.add("uses " + variable + ", but the class was compiled without parameter names: compile with -parameters, or use " + indexedParameters.keySet());
+            violations.add("uses " + variable
+                    + ", but the class was compiled without parameter names: compile with -parameters, or use "
+                    + indexedParameters.keySet());
         } else {
             violations.add("uses the unknown variable " + variable + "; known variables: " + knownVariables());
         }
@@ -160,7 +164,9 @@ final class CallExpressionRules {
 
     private String knownVariables() {
         List<String> variables = new ArrayList<>(namedParameters.keySet());
-        variables.addAll(indexedParameters.keySet().stream().filter(n -> n.startsWith("#p")).toList());
+        variables.addAll(indexedParameters.keySet().stream()
+                .filter(n -> n.startsWith("#p"))
+                .toList());
         return variables.isEmpty() ? "none, as the method has no parameters" : String.join(", ", variables);
     }
 }

@@ -14,7 +14,10 @@ public final class CallInterruptedException extends CoordinationException {
 
     private CallInterruptedException(String awaited, Method method, InterruptedException cause) {
         super(
-                "The thread was interrupted while it waited for " + awaited + ", so " + method.getDeclaringClass().getSimpleName() + "." + method.getName() + " was not run. Declare InterruptedException on the method to receive that exception" + " instead.",
+                "The thread was interrupted while it waited for " + awaited + ", so "
+                        + method.getDeclaringClass().getSimpleName() + "." + method.getName()
+                        + " was not run. Declare InterruptedException on the method to receive that exception"
+                        + " instead.",
                 cause);
     }
 

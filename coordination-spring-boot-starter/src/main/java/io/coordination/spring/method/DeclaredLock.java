@@ -50,9 +50,9 @@ record DeclaredLock(
      * @throws AnnotationConfigurationException if an annotation is inconsistent
      */
     static List<WithLock> annotationsOf(Method method) {
-        List<MergedAnnotation<WithLock>> candidates = MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY).stream(
-                        WithLock.class)
-                .toList();
+        List<MergedAnnotation<WithLock>> candidates =
+                MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY).stream(WithLock.class)
+                        .toList();
         List<WithLock> nearest = candidates.stream()
                 .filter(each -> each.getAggregateIndex() == candidates.get(0).getAggregateIndex())
                 .map(MergedAnnotation::synthesize)

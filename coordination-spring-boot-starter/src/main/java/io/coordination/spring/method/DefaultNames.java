@@ -67,7 +67,8 @@ final class DefaultNames {
                         .isEmpty()) {
             Usage other = other(operations, operation.name(), usage);
             if (other != null) {
-                problems.add(conflictMessage("operation", operation.name(), other, "calls with equal ids count as the same operation"));
+                problems.add(conflictMessage(
+                        "operation", operation.name(), other, "calls with equal ids count as the same operation"));
             }
         }
     }
@@ -78,6 +79,7 @@ final class DefaultNames {
     }
 
     private static String conflictMessage(String kind, String name, Usage other, String consequence) {
-        return "its " + kind + " has the default name \"" + name + "\", as does that of " + other.location() + ": " + consequence + ". Set name on one of them; if both inherit the method, override it to do so.";
+        return "its " + kind + " has the default name \"" + name + "\", as does that of " + other.location() + ": "
+                + consequence + ". Set name on one of them; if both inherit the method, override it to do so.";
     }
 }

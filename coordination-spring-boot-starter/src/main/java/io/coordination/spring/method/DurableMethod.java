@@ -76,8 +76,9 @@ final class DurableMethod {
     /** Sets the bean on which recovery calls the rollback method. */
     void bindToBean(String bean, List<String> problems) {
         if (beanName != null && !bean.equals(beanName)) {
-            problems.add(
-                    "durable: the method must belong to one bean, because the journal finds the" + " rollback by the operation's name. The bean \"" + beanName + "\" also has this method. Override it with a distinct name for each bean.");
+            problems.add("durable: the method must belong to one bean, because the journal finds the"
+                    + " rollback by the operation's name. The bean \"" + beanName
+                    + "\" also has this method. Override it with a distinct name for each bean.");
         }
         beanName = bean;
     }

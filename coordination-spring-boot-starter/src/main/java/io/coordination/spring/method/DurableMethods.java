@@ -33,14 +33,14 @@ final class DurableMethods {
         List<String> problems = attributes.problems();
         if (!annotation.durable()) {
             if (annotation.formerNames().length > 0) {
-                problems.add(
-                        "formerNames: the operation must be durable to have former names." + " Add durable = true, or remove them.");
+                problems.add("formerNames: the operation must be durable to have former names."
+                        + " Add durable = true, or remove them.");
             }
             return null;
         }
         if (annotation.name().isEmpty()) {
-            problems.add(
-                    "durable: the operation must have a name, so that the journal still finds the" + " rollback after the method is renamed. Add a name.");
+            problems.add("durable: the operation must have a name, so that the journal still finds the"
+                    + " rollback after the method is renamed. Add a name.");
         }
         if (ReturnType.of(attributes.method(), attributes.targetClass()) == ReturnType.FLUX) {
             problems.add(

@@ -47,7 +47,9 @@ record InterceptionRules(ConfigurableListableBeanFactory beans) {
             String structural = classProxyProblem(method, targetClass);
             return structural != null
                     ? structural
-                    : "the bean has no proxy with the advice, because it was created before proxies" + " could be applied. Do not inject it into a BeanPostProcessor or into a dependency" + " of one, or inject it lazily with an ObjectProvider.";
+                    : "the bean has no proxy with the advice, because it was created before proxies"
+                            + " could be applied. Do not inject it into a BeanPostProcessor or into a dependency"
+                            + " of one, or inject it lazily with an ObjectProvider.";
         }
         boolean usesJdkProxy =
                 bean == null ? isProxiedByInterfaces(targetClass, beanName) : AopUtils.isJdkDynamicProxy(bean);
@@ -78,7 +80,8 @@ record InterceptionRules(ConfigurableListableBeanFactory beans) {
                         != null) {
             return null;
         }
-        return "the bean has an interface-based proxy, and none of its interfaces declares this method." + " Add the method to an interface, or set spring.aop.proxy-target-class to true.";
+        return "the bean has an interface-based proxy, and none of its interfaces declares this method."
+                + " Add the method to an interface, or set spring.aop.proxy-target-class to true.";
     }
 
     private boolean isProxiedByInterfaces(Class<?> targetClass, String beanName) {
@@ -87,7 +90,8 @@ record InterceptionRules(ConfigurableListableBeanFactory beans) {
                         .isProxyTargetClass()) {
             return false;
         }
-        return ClassUtils.getAllInterfacesForClassAsSet(targetClass).stream().anyMatch(InterceptionRules::isBusinessInterface);
+        return ClassUtils.getAllInterfacesForClassAsSet(targetClass).stream()
+                .anyMatch(InterceptionRules::isBusinessInterface);
     }
 
     private static boolean isBusinessInterface(Class<?> type) {

@@ -59,7 +59,8 @@ record JobMethod(LockedMethod locked, DeclaredLock lock, JobSettings settings, S
                 .withFiresWithoutStore(locked.onStoreFailure() != OnStoreFailure.SKIP);
         JobSettings settings = attributes.create(
                 "",
-                () -> baseSettings.withRetriesAfterCrash(annotation.retriesAfterCrash())
+                () -> baseSettings
+                        .withRetriesAfterCrash(annotation.retriesAfterCrash())
                         .withCatchUp(annotation.catchUp()));
         if (AnnotatedElementUtils.getMergedRepeatableAnnotations(method, Scheduled.class, Schedules.class)
                 .isEmpty()) {

@@ -126,11 +126,14 @@ final class KeyText implements TypeConverter {
 
     private void warnOnce(EntityId id, String suggestionFormat) {
         if (!id.properties().isEmpty() && hasWarned.compareAndSet(false, true)) {
-            String path = suggestionFormat.formatted(source.text(), id.properties().get(0));
+            String path =
+                    suggestionFormat.formatted(source.text(), id.properties().get(0));
             log.warn(
                     id.isDeclared()
-                            ? "{} of {} is an entity, whose string form changes with its state, so its" + " id is used instead. Write \"{}\"."
-                            : "{} of {} uses the whole string form of an object, so each change to the" + " object results in a different lock. Write \"{}\" if the id is enough.",
+                            ? "{} of {} is an entity, whose string form changes with its state, so its"
+                                    + " id is used instead. Write \"{}\"."
+                            : "{} of {} uses the whole string form of an object, so each change to the"
+                                    + " object results in a different lock. Write \"{}\" if the id is enough.",
                     source,
                     MethodNames.describe(source.method()),
                     path);
@@ -168,7 +171,11 @@ final class KeyText implements TypeConverter {
                     return new EntityId(List.copyOf(declared), true);
                 }
                 List<String> propertyNames = PropertyPath.properties(type);
-                return new EntityId(propertyNames.size() > 1 && propertyNames.contains(DEFAULT_ID_PROPERTY) ? List.of(DEFAULT_ID_PROPERTY) : List.of(), false);
+                return new EntityId(
+                        propertyNames.size() > 1 && propertyNames.contains(DEFAULT_ID_PROPERTY)
+                                ? List.of(DEFAULT_ID_PROPERTY)
+                                : List.of(),
+                        false);
             }
         };
 

@@ -14,7 +14,9 @@ import org.springframework.util.ReflectionUtils;
 final class ListenerMethod implements MessageHandler<Object> {
 
     static final String PROXY_PROBLEM =
-            "its proxy does not delegate this method. Make the method public and not final; if the" + " proxy is interface-based, add the method to an interface, or set" + " spring.aop.proxy-target-class to true.";
+            "its proxy does not delegate this method. Make the method public and not final; if the"
+                    + " proxy is interface-based, add the method to an interface, or set"
+                    + " spring.aop.proxy-target-class to true.";
 
     final Method method;
     final ListenerParameters parameters;
@@ -37,7 +39,8 @@ final class ListenerMethod implements MessageHandler<Object> {
         if (cached == null || cached.type != bean.getClass()) {
             Method found = methodOf(bean, method);
             if (found == null) {
-                throw new IllegalStateException("The bean \"" + beanName + "\" cannot receive messages: " + PROXY_PROBLEM);
+                throw new IllegalStateException(
+                        "The bean \"" + beanName + "\" cannot receive messages: " + PROXY_PROBLEM);
             }
             ReflectionUtils.makeAccessible(found);
             cached = new ResolvedMethod(bean.getClass(), found);

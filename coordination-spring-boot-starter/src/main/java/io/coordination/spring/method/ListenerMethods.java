@@ -43,8 +43,7 @@ final class ListenerMethods {
         }
         String other = locations().putIfAbsent(subscriber.name(), location);
         if (other != null) {
-            problems.add(
-                    "its name \"" + subscriber.name() + "\" is also used by " + other + ". Rename one of them.");
+            problems.add("its name \"" + subscriber.name() + "\" is also used by " + other + ". Rename one of them.");
         }
         found.add(subscriber);
     }
@@ -162,7 +161,10 @@ final class ListenerMethods {
             if (inbox != null) {
                 return options.withInbox(inbox);
             }
-            problems.add("exactlyOnce needs a database to record handled messages, but none is available." + " Add spring-boot-starter-jdbc and one DataSource with its transaction manager, or define" + " one bean of type JdbcInbox. With R2DBC, Spring Boot creates no DataSource: also define a" + " DataSource, a JdbcTransactionManager and a @Primary R2dbcTransactionManager as beans.");
+            problems.add("exactlyOnce needs a database to record handled messages, but none is available."
+                    + " Add spring-boot-starter-jdbc and one DataSource with its transaction manager, or define"
+                    + " one bean of type JdbcInbox. With R2DBC, Spring Boot creates no DataSource: also define a"
+                    + " DataSource, a JdbcTransactionManager and a @Primary R2dbcTransactionManager as beans.");
         }
         return options;
     }
@@ -179,7 +181,9 @@ final class ListenerMethods {
             return Signatures.findCoroutineSupportProblem() + ".";
         }
         if (returned != void.class && !Signatures.isFlow(returned)) {
-            return "it returns " + returned.getSimpleName() + ", which would be ignored. Make it return void; the message counts as handled when the" + " method returns.";
+            return "it returns " + returned.getSimpleName()
+                    + ", which would be ignored. Make it return void; the message counts as handled when the"
+                    + " method returns.";
         }
         Object bean = beans.getSingleton(beanName);
         boolean isDelegated =

@@ -27,7 +27,8 @@ record ListenerParameters(Type payload, List<Boolean> areMessages) {
                 .map(type -> type == ReceivedMessage.class)
                 .toList();
         if (!SUPPORTED_SIGNATURES.contains(areMessages)) {
-            problems.add("it takes " + areMessages.size() + " parameters that are not valid for a listener." + " It must take the payload, a ReceivedMessage of the payload, or both.");
+            problems.add("it takes " + areMessages.size() + " parameters that are not valid for a listener."
+                    + " It must take the payload, a ReceivedMessage of the payload, or both.");
             return null;
         }
         int payloadIndex = Math.max(0, areMessages.indexOf(false));
@@ -36,7 +37,8 @@ record ListenerParameters(Type payload, List<Boolean> areMessages) {
             payload = payload instanceof ParameterizedType message ? message.getActualTypeArguments()[0] : null;
         }
         if (payload == null || payload instanceof TypeVariable<?> || payload instanceof WildcardType) {
-            problems.add("its payload type cannot be determined. Declare a concrete type, such as Order or" + " ReceivedMessage<Order>.");
+            problems.add("its payload type cannot be determined. Declare a concrete type, such as Order or"
+                    + " ReceivedMessage<Order>.");
             return null;
         }
         return new ListenerParameters(payload, areMessages);

@@ -53,7 +53,8 @@ record LockedMethod(
         if (optionsByResource.isEmpty()) {
             throw Objects.requireNonNull(first.key()).source().emptyCollection();
         }
-        return LockSet.of(optionsByResource.keySet(), resource -> Objects.requireNonNull(optionsByResource.get(resource)));
+        return LockSet.of(
+                optionsByResource.keySet(), resource -> Objects.requireNonNull(optionsByResource.get(resource)));
     }
 
     /** Whether a call that finds a lock busy may still run later. */
@@ -147,7 +148,8 @@ record LockedMethod(
         }
         if (onStoreFailure() == OnStoreFailure.PROCEED
                 && (result.isPublisher() || AnnotatedElementUtils.hasAnnotation(method, AtomicOperation.class))) {
-            problems.add("onStoreFailure: an operation, a Mono, a Flux or a Flow cannot run without its lock." + " Set onStoreFailure to FAIL or SKIP on the method.");
+            problems.add("onStoreFailure: an operation, a Mono, a Flux or a Flow cannot run without its lock."
+                    + " Set onStoreFailure to FAIL or SKIP on the method.");
         }
     }
 

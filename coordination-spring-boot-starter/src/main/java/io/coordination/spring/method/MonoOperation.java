@@ -37,7 +37,10 @@ record MonoOperation(OperationMethod method) implements MethodCall {
         Disposable subscription = Mono.from(turn.proceed())
                 .contextWrite(inside -> turn.within(inside, context))
                 .subscribe(
-                        end::complete, end::completeExceptionally, () -> end.complete(null), Context.of(subscriberContext));
+                        end::complete,
+                        end::completeExceptionally,
+                        () -> end.complete(null),
+                        Context.of(subscriberContext));
         context.onCancel(() -> {
             subscription.dispose();
             end.completeExceptionally(SubscriptionTurn.cancellation(context));

@@ -54,13 +54,17 @@ final class OperationGraph {
     private @Nullable String dependencyProblem(Declaration operation, String dependency) {
         List<LocatedDeclaration> named = byName.get(dependency);
         if (named == null) {
-            return "dependsOn = \"" + dependency + "\" is not the name of an annotated operation; known operations: " + String.join(", ", byName.keySet()) + ". To refer to the id of another operation, write a SpEL expression over the arguments.";
+            return "dependsOn = \"" + dependency + "\" is not the name of an annotated operation; known operations: "
+                    + String.join(", ", byName.keySet())
+                    + ". To refer to the id of another operation, write a SpEL expression over the arguments.";
         }
         if (operation.hasId()
                 && named.stream().anyMatch(each -> each.operation().hasId())) {
             return null;
         }
-        return "dependsOn = \"" + dependency + "\" refers to the operation with that name and the same id, but " + (operation.hasId() ? "that operation has no id" : "this operation has no id") + ". Give both an id, such as id = \"#order.id\".";
+        return "dependsOn = \"" + dependency + "\" refers to the operation with that name and the same id, but "
+                + (operation.hasId() ? "that operation has no id" : "this operation has no id")
+                + ". Give both an id, such as id = \"#order.id\".";
     }
 
     /** Searches depth-first. There are few names, so the recursion cannot overflow the stack. */
@@ -69,7 +73,8 @@ final class OperationGraph {
         int start = path.indexOf(name);
         if (start >= 0 && named != null) {
             String cycle = String.join(" -> ", path.subList(start, path.size())) + " -> " + name;
-            problems.add(named.get(0).location() + ": the operation depends on itself: " + cycle + ". Remove one of these from dependsOn.");
+            problems.add(named.get(0).location() + ": the operation depends on itself: " + cycle
+                    + ". Remove one of these from dependsOn.");
             return;
         }
         if (named == null || visited.contains(name)) {

@@ -55,7 +55,8 @@ record OperationMethod(
     <T extends @Nullable Object> Operation<T> describe(
             Operation<T> baseOperation, ProxyMethodInvocation call, UnaryOperator<Object> contextDecorator) {
         String value = id == null ? null : id.text(call);
-        Operation<T> operation = baseOperation.withOptions(defaults -> options.get()).dependsOn(dependencies(value, call));
+        Operation<T> operation =
+                baseOperation.withOptions(defaults -> options.get()).dependsOn(dependencies(value, call));
         if (value != null) {
             operation = operation.withId(name() + SEPARATOR + value);
         }
@@ -92,8 +93,8 @@ record OperationMethod(
         if (value != null) {
             declared.dependsOn().forEach(dependency -> all.add(Dependency.onSuccessOf(dependency + SEPARATOR + value)));
         }
-        dependencyIdExpressions.forEach(
-                expression -> expression.texts(call).forEach(dependency -> all.add(Dependency.onSuccessOf(dependency))));
+        dependencyIdExpressions.forEach(expression ->
+                expression.texts(call).forEach(dependency -> all.add(Dependency.onSuccessOf(dependency))));
         return all;
     }
 
@@ -115,7 +116,9 @@ record OperationMethod(
         CallExpression key = CallExpression.read("key", owner, annotation.key(), attributes);
         boolean hasId = !annotation.id().isBlank();
         if (hasId && name.contains(SEPARATOR)) {
-            problems.add("the name \"" + name + "\" must not contain a colon, which separates the name from the value in an id." + " Remove the colon, or remove the id attribute.");
+            problems.add("the name \"" + name
+                    + "\" must not contain a colon, which separates the name from the value in an id."
+                    + " Remove the colon, or remove the id attribute.");
         }
         List<String> dependencyNames = new ArrayList<>();
         List<CallExpression> dependencyIdExpressions = new ArrayList<>();
@@ -166,11 +169,12 @@ record OperationMethod(
 
     private static void checkFlux(OperationOptions options, List<String> problems) {
         if (options.retries() > 0) {
-            problems.add("retries: a Flux or Flow cannot be retried, because it may already have emitted values." + " Remove retries, or use Flux.retry where it is safe.");
+            problems.add("retries: a Flux or Flow cannot be retried, because it may already have emitted values."
+                    + " Remove retries, or use Flux.retry where it is safe.");
         }
         if (options.whenDuplicate() == WhenDuplicate.JOIN) {
-            problems.add(
-                    "whenDuplicate: a Flux or Flow cannot be joined, because it has already emitted" + " values. Use REJECT or REPLACE, or return a Mono.");
+            problems.add("whenDuplicate: a Flux or Flow cannot be joined, because it has already emitted"
+                    + " values. Use REJECT or REPLACE, or return a Mono.");
         }
     }
 
@@ -180,6 +184,8 @@ record OperationMethod(
      */
     private static OperationOptions withoutRetriesOrJoin(OperationOptions options) {
         OperationOptions withoutRetries = options.withRetries(0, options.retryBackoff());
-        return withoutRetries.whenDuplicate() == WhenDuplicate.JOIN ? withoutRetries.withWhenDuplicate(WhenDuplicate.REJECT) : withoutRetries;
+        return withoutRetries.whenDuplicate() == WhenDuplicate.JOIN
+                ? withoutRetries.withWhenDuplicate(WhenDuplicate.REJECT)
+                : withoutRetries;
     }
 }

@@ -33,7 +33,9 @@ final class OuterTransaction {
      * re-enter, and never fails.
      */
     CompletableFuture<Map<Resource, Lease>> enter(Supplier<LockSet> requestedLocks) {
-        return kept == null ? CompletableFuture.completedFuture(enclosing) : kept.enter(requestedLocks.get(), enclosing, completion);
+        return kept == null
+                ? CompletableFuture.completedFuture(enclosing)
+                : kept.enter(requestedLocks.get(), enclosing, completion);
     }
 
     /** Makes the transaction check the lease before it commits and hold the lock until it completes. */

@@ -125,8 +125,8 @@ final class R2dbcCommitCheck implements BeanPostProcessor {
                 // Unless the call was canceled, the method released the lease itself or started a transaction that is
                 // meant to outlive it
                 if (LeaseContext.isCancelled(context)) {
-                    throw new CancellationException(
-                            "The transaction is rolled back because its call was cancelled and" + " released the lock " + lease.resource() + ".");
+                    throw new CancellationException("The transaction is rolled back because its call was cancelled and"
+                            + " released the lock " + lease.resource() + ".");
                 }
             }
         }

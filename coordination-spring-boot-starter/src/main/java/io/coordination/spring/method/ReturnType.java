@@ -92,10 +92,12 @@ enum ReturnType {
             return null;
         }
         if (Future.class.isAssignableFrom(type) || CompletionStage.class.isAssignableFrom(type)) {
-            return "it returns " + type.getSimpleName() + ", whose completion cannot be tracked. Return CompletableFuture or CompletionStage";
+            return "it returns " + type.getSimpleName()
+                    + ", whose completion cannot be tracked. Return CompletableFuture or CompletionStage";
         }
         if (REACTIVE && Publishers.isOtherThanMonoOrFlux(type)) {
-            return "it returns " + type.getSimpleName() + ", whose subscriptions cannot be tracked. Return Mono or Flux";
+            return "it returns " + type.getSimpleName()
+                    + ", whose subscriptions cannot be tracked. Return Mono or Flux";
         }
         return null;
     }
@@ -108,7 +110,8 @@ enum ReturnType {
         return Future.class.isAssignableFrom(type)
                         || CompletionStage.class.isAssignableFrom(type)
                         || Publishers.isReactive(type)
-                ? "it suspends and returns " + type.getSimpleName() + ", whose work continues after the function has returned. Await it in the function"
+                ? "it suspends and returns " + type.getSimpleName()
+                        + ", whose work continues after the function has returned. Await it in the function"
                 : null;
     }
 }

@@ -41,7 +41,11 @@ record RollbackMethod(Method method, int arguments, boolean takesCause) {
     }
 
     /** Calls the method, and waits for the stage or the publisher that it returns. */
-    void undo(Receiver receiver, @Nullable Object[] values, RollbackContext context, UnaryOperator<Object> contextDecorator)
+    void undo(
+            Receiver receiver,
+            @Nullable Object[] values,
+            RollbackContext context,
+            UnaryOperator<Object> contextDecorator)
             throws Exception {
         Object result = call(receiver, values, context);
         if (result != null && ReturnType.REACTIVE) {
@@ -78,8 +82,10 @@ record RollbackMethod(Method method, int arguments, boolean takesCause) {
         @Nullable
         RollbackMethod find(List<String> problems) {
             List<Method> candidates = candidates();
-            List<RollbackMethod> matching =
-                    candidates.stream().map(this::match).filter(Objects::nonNull).toList();
+            List<RollbackMethod> matching = candidates.stream()
+                    .map(this::match)
+                    .filter(Objects::nonNull)
+                    .toList();
             String problem = problem(candidates, matching);
             if (problem != null) {
                 problems.add("rollback = \"" + name + "\" " + problem);
@@ -92,20 +98,25 @@ record RollbackMethod(Method method, int arguments, boolean takesCause) {
 
         private @Nullable String problem(List<Method> candidates, List<RollbackMethod> matching) {
             if (candidates.isEmpty()) {
-                return "was not found: " + ClassUtils.getUserClass(targetClass).getSimpleName() + " has no other method of that name. Add one that takes " + supportedSignatures() + ".";
+                return "was not found: " + ClassUtils.getUserClass(targetClass).getSimpleName()
+                        + " has no other method of that name. Add one that takes " + supportedSignatures() + ".";
             }
             if (matching.isEmpty()) {
-                return "has incompatible parameters: " + describe(candidates.stream()) + ". It may take " + supportedSignatures() + ".";
+                return "has incompatible parameters: " + describe(candidates.stream()) + ". It may take "
+                        + supportedSignatures() + ".";
             }
             if (matching.size() > 1) {
-                return "is ambiguous: " + describe(matching.stream().map(RollbackMethod::method)) + " all match. Give the intended method a unique name.";
+                return "is ambiguous: " + describe(matching.stream().map(RollbackMethod::method))
+                        + " all match. Give the intended method a unique name.";
             }
             Method method = matching.get(0).method();
             if (Modifier.isStatic(method.getModifiers())) {
                 return "is static. Make it an instance method.";
             }
             String returnTypeProblem = ReturnType.findProblem(method);
-            return returnTypeProblem == null ? null : "has an unsupported return type: " + returnTypeProblem + ", or nothing.";
+            return returnTypeProblem == null
+                    ? null
+                    : "has an unsupported return type: " + returnTypeProblem + ", or nothing.";
         }
 
         /** Returns all methods with this name, including inherited ones, except the operation itself. */

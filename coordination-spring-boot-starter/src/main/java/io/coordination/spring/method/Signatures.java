@@ -61,7 +61,9 @@ final class Signatures {
             return method.getGenericReturnType();
         }
         Type continuation = method.getGenericParameterTypes()[parameterCount(method)];
-        Type result = continuation instanceof ParameterizedType parameterized ? parameterized.getActualTypeArguments()[0] : Object.class;
+        Type result = continuation instanceof ParameterizedType parameterized
+                ? parameterized.getActualTypeArguments()[0]
+                : Object.class;
         if (result instanceof WildcardType wildcard) {
             result = wildcard.getLowerBounds().length > 0 ? wildcard.getLowerBounds()[0] : Object.class;
         }

@@ -66,7 +66,8 @@ final class SubscriptionTurn {
                 call.markBegun();
                 return body.start(context);
             });
-            Operation<@Nullable Object> operation = method.describe(baseOperation, call.invocation(), this::withSubscriberContext);
+            Operation<@Nullable Object> operation =
+                    method.describe(baseOperation, call.invocation(), this::withSubscriberContext);
             AtomicOperationExecutor executor = method.executor().get();
             OperationContext outer = subscriberContext
                     .<OperationContext>getOrEmpty(OperationContext.class)
@@ -87,7 +88,9 @@ final class SubscriptionTurn {
 
     /** @param reentrantLeases the leases that the operation may re-enter */
     private void dispatch(
-            Operation<@Nullable Object> operation, @Nullable OperationContext outer, Map<Resource, Lease> reentrantLeases) {
+            Operation<@Nullable Object> operation,
+            @Nullable OperationContext outer,
+            Map<Resource, Lease> reentrantLeases) {
         try {
             List<Lease> held = enclosingLeases(reentrantLeases);
             if (cancelled) {
@@ -231,6 +234,8 @@ final class SubscriptionTurn {
     }
 
     private Object withSubscriberContext(Object returned) {
-        return returned instanceof Publisher<?> rollback ? Mono.when(rollback).contextWrite(subscriberContext) : returned;
+        return returned instanceof Publisher<?> rollback
+                ? Mono.when(rollback).contextWrite(subscriberContext)
+                : returned;
     }
 }

@@ -38,7 +38,8 @@ final class ThreadBoundTransaction implements RunningTransaction {
         }
     }
 
-    private record ReleaseSynchronization(Lease lease, LeaseFrame frame, TransactionLeases transactionLeases) implements TransactionSynchronization {
+    private record ReleaseSynchronization(Lease lease, LeaseFrame frame, TransactionLeases transactionLeases)
+            implements TransactionSynchronization {
 
         @Override
         public void beforeCommit(boolean readOnly) {

@@ -73,7 +73,9 @@ public final class BacklogMeters implements SmartLifecycle {
 
     /** Returns the number of stored dead letters of all registered listeners, as of the last query. */
     long deadLetters() {
-        return latest.stats.values().stream().mapToLong(BacklogStats::deadLetters).sum();
+        return latest.stats.values().stream()
+                .mapToLong(BacklogStats::deadLetters)
+                .sum();
     }
 
     private void update(List<ListenerBacklog> backlogs, MeterRegistry registry) {
@@ -102,10 +104,15 @@ public final class BacklogMeters implements SmartLifecycle {
                 .with("topic", name.topic)
                 .with("listener", name.listener);
         return List.of(
-                meters.gauge("backlog", "Durable messages waiting for a listener", this, of(name, BacklogStats::messages)),
-                meters.nanos("backlog.age", "Age of the oldest waiting message", this, of(name, BacklogStats::ageNanos)),
                 meters.gauge(
-                        "dead.letters.stored", "Dead letters in the database", this, of(name, BacklogStats::deadLetters)));
+                        "backlog", "Durable messages waiting for a listener", this, of(name, BacklogStats::messages)),
+                meters.nanos(
+                        "backlog.age", "Age of the oldest waiting message", this, of(name, BacklogStats::ageNanos)),
+                meters.gauge(
+                        "dead.letters.stored",
+                        "Dead letters in the database",
+                        this,
+                        of(name, BacklogStats::deadLetters)));
     }
 
     /**
@@ -144,7 +151,8 @@ public final class BacklogMeters implements SmartLifecycle {
             } catch (RuntimeException failure) {
                 if (!hasWarned && poller == this) {
                     log.warn(
-                            "The meters of durable listeners will not be updated until the database is" + " available again: {}",
+                            "The meters of durable listeners will not be updated until the database is"
+                                    + " available again: {}",
                             failure.toString());
                 }
                 hasWarned = true;

@@ -19,12 +19,18 @@ public final class ElectionMeters implements ElectionObserver {
     public void bindTo(MeterRegistry registry, InstanceCoordinator coordinator) {
         Meters electionMeters = new Meters(registry, "coordination.election.");
         meters = electionMeters;
-        coordinator.groups().forEach(status -> bind(electionMeters.with("group", status.group()), coordinator, status.group()));
+        coordinator
+                .groups()
+                .forEach(status -> bind(electionMeters.with("group", status.group()), coordinator, status.group()));
     }
 
     private static void bind(Meters meters, InstanceCoordinator coordinator, String group) {
         meters.gauge("leader", "1 if this instance leads the group", coordinator, it -> it.isLeader(group) ? 1 : 0);
-        meters.gauge("term", "The current term, which increases with each leader", coordinator, it -> term(it.status(group)));
+        meters.gauge(
+                "term",
+                "The current term, which increases with each leader",
+                coordinator,
+                it -> term(it.status(group)));
         meters.nanos(
                 "without.leader",
                 "How long the group has had no leader",

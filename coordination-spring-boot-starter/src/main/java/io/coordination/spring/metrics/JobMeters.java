@@ -53,7 +53,10 @@ final class JobMeters {
     private void register(String label) {
         Meters jobMeters = meters.with("name", label);
         jobMeters.nanos(
-                "last.success", "End of the last successful run, as time since the epoch", this, it -> it.lastSuccess(label));
+                "last.success",
+                "End of the last successful run, as time since the epoch",
+                this,
+                it -> it.lastSuccess(label));
         jobMeters.gauge(
                 "failures",
                 "Runs that have failed or crashed since the last success",

@@ -33,7 +33,10 @@ final class JournalMeters {
                 operations,
                 current(JournalStatus::open));
         meters.gauge(
-                "stuck", "Durable operations that could not be rolled back yet", operations, current(JournalStatus::stuck));
+                "stuck",
+                "Durable operations that could not be rolled back yet",
+                operations,
+                current(JournalStatus::stuck));
         meters.gauge(
                 "unknown",
                 "Stuck operations that an instance could not read",

@@ -46,7 +46,9 @@ final class LimitedNames {
             full = true;
         }
         log.warn(
-                "More than {} {} names are in use: the meters of \"{}\" and of all further names are" + " reported under \"{}\". Use the name for a category, and the key to identify an" + " individual item.",
+                "More than {} {} names are in use: the meters of \"{}\" and of all further names are"
+                        + " reported under \"{}\". Use the name for a category, and the key to identify an"
+                        + " individual item.",
                 MAX_NAMES,
                 kind,
                 name,

@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LockMeters implements LockObserver, LockNameListener {
 
-    private final MetersByName<NameMeters> byName = new MetersByName<>("lock", "name", NameMeters::new, NameMeters::registerIn);
+    private final MetersByName<NameMeters> byName =
+            new MetersByName<>("lock", "name", NameMeters::new, NameMeters::registerIn);
 
     /**
      * Registers the meters for all current and future names.

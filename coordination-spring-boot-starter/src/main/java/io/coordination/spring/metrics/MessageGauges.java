@@ -24,9 +24,21 @@ public final class MessageGauges {
 
     public void bindTo(MeterRegistry registry) {
         Meters meters = new Meters(registry, MessageMeters.PREFIX);
-        meters.gauge("held.back", "Messages held back because they arrived too early", synchronizer, of(MessagesStatus::heldBackMessages));
-        meters.bytes("buffered", "Size of the messages received but not yet handled", synchronizer, of(MessagesStatus::bufferedBytes));
-        meters.bytes("kept", "Size of the messages retained for other instances", synchronizer, of(MessagesStatus::keptBytes));
+        meters.gauge(
+                "held.back",
+                "Messages held back because they arrived too early",
+                synchronizer,
+                of(MessagesStatus::heldBackMessages));
+        meters.bytes(
+                "buffered",
+                "Size of the messages received but not yet handled",
+                synchronizer,
+                of(MessagesStatus::bufferedBytes));
+        meters.bytes(
+                "kept",
+                "Size of the messages retained for other instances",
+                synchronizer,
+                of(MessagesStatus::keptBytes));
         meters.gauge(
                 "unhandled",
                 "Messages from this instance that not all instances have handled",

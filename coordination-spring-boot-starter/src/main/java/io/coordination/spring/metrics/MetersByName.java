@@ -40,7 +40,9 @@ final class MetersByName<M> {
         registrationLock.lock();
         try {
             if (bound != null) {
-                throw new IllegalStateException("The " + kind + " meters are already registered. Use a composite registry to publish them to several" + " registries.");
+                throw new IllegalStateException("The " + kind
+                        + " meters are already registered. Use a composite registry to publish them to several"
+                        + " registries.");
             }
             bound = target;
             byName.forEach((label, meters) -> register.accept(meters, target.with(tag, label)));

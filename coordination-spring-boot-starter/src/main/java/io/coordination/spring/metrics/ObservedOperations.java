@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ObservedOperations implements OperationSurroundings {
 
-    private static final OperationObservationConvention DEFAULT_CONVENTION = new DefaultOperationObservationConvention();
+    private static final OperationObservationConvention DEFAULT_CONVENTION =
+            new DefaultOperationObservationConvention();
     private static final Observation.Context UNOBSERVED = new Observation.Context();
 
     private final String executor;
@@ -116,7 +117,8 @@ public final class ObservedOperations implements OperationSurroundings {
                     operation.name(),
                     times.tagged(operation.name()),
                     operation.options(defaults).priority());
-            Observation observation = Observation.createNotStarted(convention, DEFAULT_CONVENTION, () -> context, observations);
+            Observation observation =
+                    Observation.createNotStarted(convention, DEFAULT_CONVENTION, () -> context, observations);
             if (parent != null) {
                 observation.parentObservation(parent);
             }

@@ -67,7 +67,8 @@ public final class OperationMeters implements OperationObserver, TurnTimes {
                 EnumSet.complementOf(EnumSet.of(OperationOutcome.SUCCEEDED)),
                 outcome -> meters.with(OperationTags.OUTCOME, OperationTags.of(outcome))
                         .counter("operation.unstarted", "Operations whose body never started"));
-        stalled = meters.counter("operation.stalled", "Number of times queued operations were reported as making no progress");
+        stalled = meters.counter(
+                "operation.stalled", "Number of times queued operations were reported as making no progress");
     }
 
     private static <K extends Enum<K>, M> Map<K, M> register(Set<K> keys, Function<K, M> meter) {

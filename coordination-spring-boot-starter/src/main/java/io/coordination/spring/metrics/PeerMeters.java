@@ -37,9 +37,17 @@ public final class PeerMeters {
         Meters meters = new Meters(registry, PREFIX);
         for (MemberState state : MemberState.values()) {
             meters.with("state", dashed(state))
-                    .gauge("members", "Other instances", channel, source -> count(source, member -> member.state() == state));
+                    .gauge(
+                            "members",
+                            "Other instances",
+                            channel,
+                            source -> count(source, member -> member.state() == state));
         }
-        meters.gauge("detours", "Links routed through the store", channel, source -> count(source, member -> member.detour() != null));
+        meters.gauge(
+                "detours",
+                "Links routed through the store",
+                channel,
+                source -> count(source, member -> member.detour() != null));
         for (String node : listed) {
             Gauge unused = roundTrip(meters.with("node", node), channel, node::equals);
         }
@@ -60,7 +68,8 @@ public final class PeerMeters {
                             channel,
                             source -> source.counts().refused(cause));
         }
-        meters.counter("links", "Established links", channel, source -> source.counts().opened());
+        meters.counter(
+                "links", "Established links", channel, source -> source.counts().opened());
         meters.counter(
                 "dial.failures",
                 "Failed attempts to establish a link",
@@ -69,7 +78,11 @@ public final class PeerMeters {
         if (store != null) {
             for (PeerState state : PeerState.values()) {
                 meters.with("state", dashed(state))
-                        .gauge("vote", "1 for the current state of this voter, otherwise 0", store, source -> source.state() == state ? 1 : 0);
+                        .gauge(
+                                "vote",
+                                "1 for the current state of this voter, otherwise 0",
+                                store,
+                                source -> source.state() == state ? 1 : 0);
             }
             meters.gauge("records", "Locks for which this voter keeps a record", store, PeerLeaseStore::records);
             meters.gauge("claims", "Requests and leases of this instance", store, PeerLeaseStore::claims);
@@ -82,7 +95,8 @@ public final class PeerMeters {
 
     /** Registers a gauge for the maximum round-trip time to the matching instances. */
     static Gauge roundTrip(Meters meters, PeerChannel channel, Predicate<String> nodes) {
-        return meters.nanos("round.trip", "Round-trip time of the last ping", channel, source -> maxRoundTrip(source, nodes));
+        return meters.nanos(
+                "round.trip", "Round-trip time of the last ping", channel, source -> maxRoundTrip(source, nodes));
     }
 
     private static double maxRoundTrip(PeerChannel channel, Predicate<String> nodes) {

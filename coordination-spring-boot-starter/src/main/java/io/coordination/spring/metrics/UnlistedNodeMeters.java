@@ -70,7 +70,8 @@ public final class UnlistedNodeMeters {
             try {
                 update();
             } finally {
-                Scheduler.Scheduled unused = scheduler.at(time.nanos() + POLL_INTERVAL_NANOS, () -> executor.execute(this::poll));
+                Scheduler.Scheduled unused =
+                        scheduler.at(time.nanos() + POLL_INTERVAL_NANOS, () -> executor.execute(this::poll));
             }
         }
 

@@ -151,7 +151,10 @@ public final class PermitLimits implements LockObserver, LockNameListener {
             for (Disagreement disagreement : current) {
                 if (!reported.contains(disagreement)) {
                     log.warn(
-                            "The instances disagree on the permits of the lock \"{}\": this instance" + " has {}, and {} has {}. Up to {} callers can hold it concurrently." + " This is expected during a rolling update." + " Otherwise, configure the same number on all instances.",
+                            "The instances disagree on the permits of the lock \"{}\": this instance"
+                                    + " has {}, and {} has {}. Up to {} callers can hold it concurrently."
+                                    + " This is expected during a rolling update."
+                                    + " Otherwise, configure the same number on all instances.",
                             disagreement.name(),
                             disagreement.ours(),
                             disagreement.node(),

@@ -47,7 +47,8 @@ public final class Quantities {
     public static Duration duration(String text) {
         String normalized = normalized(text);
         if (isWithoutUnit(normalized)) {
-            throw invalid(text, "has no unit. Write " + normalized + "s, or " + normalized + "ms if you mean milliseconds.");
+            throw invalid(
+                    text, "has no unit. Write " + normalized + "s, or " + normalized + "ms if you mean milliseconds.");
         }
         try {
             return DurationStyle.detectAndParse(normalized);

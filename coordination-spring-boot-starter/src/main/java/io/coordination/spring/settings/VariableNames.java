@@ -55,7 +55,8 @@ public record VariableNames(Map<String, Variable> byLetters) {
     public List<String> ambiguities(Collection<String> names) {
         return byLetters.values().stream()
                 .filter(variable -> variable.matching(names).size() > 1)
-                .map(variable -> "The environment variable " + variable.name() + " matches several names: " + variable.matching(names) + ". Add an entry for the intended name to a configuration file.")
+                .map(variable -> "The environment variable " + variable.name() + " matches several names: "
+                        + variable.matching(names) + ". Add an entry for the intended name to a configuration file.")
                 .sorted()
                 .toList();
     }

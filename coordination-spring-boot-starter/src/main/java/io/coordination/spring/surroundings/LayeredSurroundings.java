@@ -85,7 +85,8 @@ public final class LayeredSurroundings implements OperationSurroundings {
          * Closes the scopes, innermost first. Returns all failures combined into one exception, including
          * {@code earlierFailure}.
          */
-        private static @Nullable RuntimeException closeScopes(Scope[] entered, int count, @Nullable RuntimeException earlierFailure) {
+        private static @Nullable RuntimeException closeScopes(
+                Scope[] entered, int count, @Nullable RuntimeException earlierFailure) {
             RuntimeException failure = earlierFailure;
             for (int i = count - 1; i >= 0; i--) {
                 try {

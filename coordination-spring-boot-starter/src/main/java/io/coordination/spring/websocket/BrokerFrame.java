@@ -36,7 +36,8 @@ final class BrokerFrame extends WireReader {
         writer.bytes(payload);
         headers.forEach((name, value) -> {
             if (name.equals(SimpMessageHeaderAccessor.NATIVE_HEADERS) && value instanceof Map<?, ?> nativeHeaders) {
-                nativeHeaders.forEach((key, values) -> ((List<?>) values).forEach(nativeValue -> write(writer, NATIVE, key, nativeValue)));
+                nativeHeaders.forEach((key, values) ->
+                        ((List<?>) values).forEach(nativeValue -> write(writer, NATIVE, key, nativeValue)));
             } else if (value instanceof String || value instanceof MimeType) {
                 write(writer, TEXT, name, value);
             } else if (value instanceof Integer || value instanceof Long) {

@@ -40,7 +40,9 @@ public final class BrokerShutdown {
                 .forEach(SubProtocolWebSocketHandler::stop);
         if (!Polling.until(deadline(), () -> busierThan(baseline).isEmpty())) {
             log.warn(
-                    "The executors {} are still busy {} s after the browser sessions were closed." + " Frames that their tasks send later may not reach other instances." + " Keep listeners of SessionDisconnectEvent short.",
+                    "The executors {} are still busy {} s after the browser sessions were closed."
+                            + " Frames that their tasks send later may not reach other instances."
+                            + " Keep listeners of SessionDisconnectEvent short.",
                     busierThan(baseline),
                     TIMEOUT.toSeconds());
         }
@@ -51,7 +53,9 @@ public final class BrokerShutdown {
         if (!Polling.until(
                 deadline(), () -> unfinishedTasks().getOrDefault(BROKER_EXECUTOR, 0) == 0 && !hasQueued(channel))) {
             log.warn(
-                    "Frames for the browsers of other instances are still queued after {} s." + " This instance is stopping anyway, so they may be lost." + " Check whether another instance or the store is slow.",
+                    "Frames for the browsers of other instances are still queued after {} s."
+                            + " This instance is stopping anyway, so they may be lost."
+                            + " Check whether another instance or the store is slow.",
                     TIMEOUT.toSeconds());
         }
     }

@@ -61,7 +61,8 @@ final class FrameForwarder {
                 drop("the local broker cannot keep up with " + from + ".");
             }
         });
-        Channel.Subscription unused = channel.watch(change -> queue.execute(() -> partialFrames.remove(change.unlinked())));
+        Channel.Subscription unused =
+                channel.watch(change -> queue.execute(() -> partialFrames.remove(change.unlinked())));
     }
 
     void forward(List<ProcessId> to, byte[] payload, MessageHeaders headers) {
@@ -132,7 +133,8 @@ final class FrameForwarder {
         dropped.increment();
         if (!hasWarned.getAndSet(true)) {
             log.warn(
-                    "A frame for browsers was lost between instances: {} See the meter" + " coordination.websocket.frames for further losses.",
+                    "A frame for browsers was lost between instances: {} See the meter"
+                            + " coordination.websocket.frames for further losses.",
                     reason);
         }
     }

@@ -27,8 +27,9 @@ final class RemoteDestinations {
 
     void remove(ProcessId process, String destination) {
         (matcher.isPattern(destination) ? patterns : exact).computeIfPresent(destination, (key, subscribers) -> {
-            List<ProcessId> remaining =
-                    subscribers.stream().filter(subscriber -> !subscriber.equals(process)).toList();
+            List<ProcessId> remaining = subscribers.stream()
+                    .filter(subscriber -> !subscriber.equals(process))
+                    .toList();
             return remaining.isEmpty() ? null : remaining;
         });
     }

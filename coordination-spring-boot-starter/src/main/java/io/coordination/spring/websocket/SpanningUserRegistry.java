@@ -80,7 +80,8 @@ public final class SpanningUserRegistry implements SimpUserRegistry, SmartApplic
                 : Stream.concat(
                                 Stream.of(List.of(name, id)),
                                 session.getSubscriptions().stream()
-                                        .map(subscription -> List.of(name, id, subscription.getId(), subscription.getDestination())))
+                                        .map(subscription ->
+                                                List.of(name, id, subscription.getId(), subscription.getDestination())))
                         .collect(Collectors.toUnmodifiableSet());
     }
 

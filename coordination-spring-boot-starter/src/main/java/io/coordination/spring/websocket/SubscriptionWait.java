@@ -52,7 +52,10 @@ final class SubscriptionWait {
                     .map(Member::node)
                     .toList();
             log.warn(
-                    "This instance has not received the subscriptions of {} within {} s." + " It is starting anyway, but its frames will not reach their browsers until the" + " subscriptions arrive. If these instances are running, check their links at" + " /actuator/coordination.",
+                    "This instance has not received the subscriptions of {} within {} s."
+                            + " It is starting anyway, but its frames will not reach their browsers until the"
+                            + " subscriptions arrive. If these instances are running, check their links at"
+                            + " /actuator/coordination.",
                     missing.isEmpty() ? "the other instances" : missing,
                     timeout.toSeconds());
         }

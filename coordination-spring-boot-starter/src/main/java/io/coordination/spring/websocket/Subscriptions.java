@@ -73,7 +73,8 @@ final class Subscriptions implements ReplicatedSet.Callbacks {
             ProcessId linked = member.linked();
             if (linked != null) {
                 var unusedTimer = scheduler.at(
-                        time.nanos() + FIRST_BATCH_TIMEOUT, () -> queue.execute(() -> facts.requestResyncIfNothingReceived(linked)));
+                        time.nanos() + FIRST_BATCH_TIMEOUT,
+                        () -> queue.execute(() -> facts.requestResyncIfNothingReceived(linked)));
             }
         });
         new Alarm(scheduler, () -> {

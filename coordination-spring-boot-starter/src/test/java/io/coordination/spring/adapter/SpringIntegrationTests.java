@@ -76,7 +76,8 @@ class SpringIntegrationTests {
 
         @Bean
         IntegrationFlow leaderOnly() {
-            return flow -> flow.bridge(candidate -> candidate.id("poller").role("polling").autoStartup(false))
+            return flow -> flow.bridge(
+                            candidate -> candidate.id("poller").role("polling").autoStartup(false))
                     .nullChannel();
         }
 
@@ -166,7 +167,8 @@ class SpringIntegrationTests {
 
     private void awaitLeader(ConfigurableApplicationContext leader) {
         eventually(() -> assertThat(instances.running)
-                .filteredOn(candidate -> candidate.getBean(LockRegistryLeaderInitiator.class)
+                .filteredOn(candidate -> candidate
+                                .getBean(LockRegistryLeaderInitiator.class)
                                 .getContext()
                                 .isLeader()
                         && candidate.getBean("poller", AbstractEndpoint.class).isRunning())

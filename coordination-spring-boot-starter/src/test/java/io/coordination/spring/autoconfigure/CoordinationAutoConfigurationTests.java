@@ -131,8 +131,11 @@ class CoordinationAutoConfigurationTests {
                                     .withLease(Duration.ofSeconds(45))
                                     .withMaximumHold(Duration.ofMinutes(1)));
                     assertThat(locks.optionsFor(SEAT))
-                            .isEqualTo(globalOptions.withLease(Duration.ofSeconds(5)).withOnLost(OnLost.INTERRUPT));
-                    assertThat(locks.optionsFor(Resource.named("Order.ship"))).isEqualTo(globalOptions.withRenew(false));
+                            .isEqualTo(globalOptions
+                                    .withLease(Duration.ofSeconds(5))
+                                    .withOnLost(OnLost.INTERRUPT));
+                    assertThat(locks.optionsFor(Resource.named("Order.ship")))
+                            .isEqualTo(globalOptions.withRenew(false));
                 });
     }
 

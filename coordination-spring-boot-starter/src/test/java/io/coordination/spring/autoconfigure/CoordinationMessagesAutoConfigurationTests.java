@@ -139,7 +139,8 @@ class CoordinationMessagesAutoConfigurationTests {
         ApplicationContextRunner twoSynchronizers = context.withBean("other", FakeSynchronizer.class);
 
         twoSynchronizers.run(started -> assertThat(started).hasNotFailed());
-        twoSynchronizers.withUserConfiguration(Subscribers.class)
+        twoSynchronizers
+                .withUserConfiguration(Subscribers.class)
                 .run(started -> assertThat(started)
                         .getFailure()
                         .rootCause()

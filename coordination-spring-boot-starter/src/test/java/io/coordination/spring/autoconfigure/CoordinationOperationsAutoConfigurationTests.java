@@ -119,12 +119,14 @@ class CoordinationOperationsAutoConfigurationTests {
         List<AtomicOperationExecutor> executors = new CopyOnWriteArrayList<>();
         context.withUserConfiguration(TwoExecutors.class).run(started -> {
             assertThat(started).doesNotHaveBean(OperationsView.class);
-            executors.addAll(started.getBeansOfType(AtomicOperationExecutor.class).values());
+            executors.addAll(
+                    started.getBeansOfType(AtomicOperationExecutor.class).values());
         });
 
         assertThat(executors)
                 .hasSize(2)
-                .allSatisfy(executor -> assertThatThrownBy(() -> executor.submit(Operation.of("ship", running -> "shipped")))
+                .allSatisfy(executor -> assertThatThrownBy(
+                                () -> executor.submit(Operation.of("ship", running -> "shipped")))
                         .isInstanceOf(OperationRejectedException.class));
     }
 
@@ -151,8 +153,8 @@ class CoordinationOperationsAutoConfigurationTests {
                     .submit(Operation.of("ship", running -> "shipped"))
                     .settled()
                     .join();
-            await().untilAsserted(
-                            () -> assertThat(started.getBean(SettledOperations.class).names).containsExactly("ship"));
+            await().untilAsserted(() ->
+                    assertThat(started.getBean(SettledOperations.class).names).containsExactly("ship"));
         });
     }
 
@@ -249,7 +251,8 @@ class CoordinationOperationsAutoConfigurationTests {
                             .rolledBack(new RollbackReport(
                                     "1", "ship", 1, Duration.ZERO, false, new IllegalStateException()));
                     notified.join();
-                    await().untilAsserted(() -> assertThat(output).contains("A listener failed to handle RollbackFailed"));
+                    await().untilAsserted(
+                                    () -> assertThat(output).contains("A listener failed to handle RollbackFailed"));
                 });
     }
 

@@ -62,7 +62,10 @@ class CoordinationPropertiesTests {
                 .contains("coordination.locks.retry-interval")
                 .contains("coordination.locks.max-retries", "maxRetries must not be negative")
                 .contains("coordination.locks.maximum-hold", "at most 365 days")
-                .contains("coordination.locks.maximum-waiting", "coordination.locks.maximum-resources", "The value must be at least 1")
+                .contains(
+                        "coordination.locks.maximum-waiting",
+                        "coordination.locks.maximum-resources",
+                        "The value must be at least 1")
                 .contains("coordination.locks.names[seat].lease")
                 .contains("coordination.locks.names[ ]", "at least one visible character")
                 .contains("coordination.jdbc.fence-table", "a fence table must begin with a letter")
@@ -97,8 +100,7 @@ class CoordinationPropertiesTests {
         "coordination.locks.names.seat.wait,3s,'Did you mean coordination.locks.names.seat.wait-at-most?'",
         "coordination.jdbc.datasource-name,main,'Did you mean coordination.jdbc.data-source?'"
     })
-    void misleadingSettingIsRejected(
-            String name, String value, String expectedMessage, CapturedOutput output) {
+    void misleadingSettingIsRejected(String name, String value, String expectedMessage, CapturedOutput output) {
         SpringApplication application = new SpringApplication(Application.class);
         application.setWebApplicationType(WebApplicationType.NONE);
 

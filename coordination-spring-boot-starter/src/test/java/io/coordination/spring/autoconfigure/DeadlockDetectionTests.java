@@ -56,8 +56,8 @@ class DeadlockDetectionTests {
 
     @Test
     void pageShowsResolvedDeadlock() {
-        ApplicationContext instance =
-                instances.start("H2", List.of(Bank.class), "--management.endpoints.web.exposure.include=coordinationpage");
+        ApplicationContext instance = instances.start(
+                "H2", List.of(Bank.class), "--management.endpoints.web.exposure.include=coordinationpage");
 
         CompletableFuture.allOf(transfer(instance, "1", "2"), transfer(instance, "2", "1"))
                 .join();

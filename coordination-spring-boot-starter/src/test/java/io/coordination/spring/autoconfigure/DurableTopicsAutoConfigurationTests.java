@@ -10,9 +10,9 @@ import io.coordination.causal.PublishOptions;
 import io.coordination.causal.Subscriber;
 import io.coordination.durable.DurableListeners;
 import io.coordination.durable.ListenerBacklog;
-import io.coordination.jdbc.StoreBackedInstances;
 import io.coordination.jdbc.JdbcDurableStore;
 import io.coordination.jdbc.OutboxTable;
+import io.coordination.jdbc.StoreBackedInstances;
 import io.coordination.spring.method.SubscriberRegistry;
 import java.io.IOException;
 import java.lang.annotation.Retention;
@@ -332,15 +332,17 @@ class DurableTopicsAutoConfigurationTests {
                         messages(started).publish("prices", "tea");
                     }
 
-                    eventually(() ->
-                            assertThat(started.getBean(StuckListeners.class).prices).hasValue(200));
+                    eventually(() -> assertThat(started.getBean(StuckListeners.class).prices)
+                            .hasValue(200));
                 });
     }
 
     @Test
     void listenerReceivesMessagesFromInstanceWithoutLog() {
-        ConfigurableApplicationContext first = instances.start("H2", List.of(Application.class, Shipping.class), DURABLE);
-        ConfigurableApplicationContext second = instances.start("H2", List.of(Application.class, Shipping.class), DURABLE);
+        ConfigurableApplicationContext first =
+                instances.start("H2", List.of(Application.class, Shipping.class), DURABLE);
+        ConfigurableApplicationContext second =
+                instances.start("H2", List.of(Application.class, Shipping.class), DURABLE);
         ConfigurableApplicationContext withoutTables = instances.start(
                 "H2",
                 List.of(Application.class),
@@ -350,7 +352,8 @@ class DurableTopicsAutoConfigurationTests {
                 IntStream.range(0, 30).mapToObj(number -> new Order(number, 0)).toList();
         Stream.of(first, second)
                 .forEach(instance -> IntStream.range(0, 4)
-                        .forEach(i -> instance.getBean(Shipping.class).allStarted.countDown()));
+                        .forEach(
+                                i -> instance.getBean(Shipping.class).allStarted.countDown()));
 
         orders.forEach(order -> publishUntilHandled(order.id() % 2 == 0 ? withoutTables : first, order));
 

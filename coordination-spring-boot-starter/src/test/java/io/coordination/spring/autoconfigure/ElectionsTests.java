@@ -56,8 +56,8 @@ class ElectionsTests {
             statuses.clear();
             instances
                     .all()
-                    .forEach(instance ->
-                            statuses.addAll(instance.getBean(InstanceCoordinator.class).groups()));
+                    .forEach(instance -> statuses.addAll(
+                            instance.getBean(InstanceCoordinator.class).groups()));
             return statuses.stream().map(GroupStatus::leader).distinct().count() == 1
                     && statuses.get(0).leader() != null;
         });
@@ -108,7 +108,8 @@ class ElectionsTests {
                 .isSorted()
                 .doesNotHaveDuplicates();
         await().untilAsserted(() -> {
-            assertThat(work(successor).events()).containsSubsequence("granted " + second.term(), "revoked " + second.term());
+            assertThat(work(successor).events())
+                    .containsSubsequence("granted " + second.term(), "revoked " + second.term());
             assertThat(work(fourth.process().nodeId()).events())
                     .containsSubsequence("leader " + second, "leader " + third, "leader " + fourth);
         });

@@ -209,7 +209,9 @@ class EnvironmentVariablesTests {
                         .members())
                 .containsOnlyKeys("10.0.1.11", "10.0.11.1", "box.c");
         assertThat(startupFailure(application("coordination.node-id: box-c", variables)))
-                .contains("\"box-c\" is not a key", "This node id cannot be expressed in the name of an environment variable");
+                .contains(
+                        "\"box-c\" is not a key",
+                        "This node id cannot be expressed in the name of an environment variable");
     }
 
     @Test

@@ -9,9 +9,9 @@ import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.causal.Guarantee;
 import io.coordination.causal.MessageId;
 import io.coordination.causal.PublishOptions;
-import io.coordination.jdbc.StoreBackedInstances;
 import io.coordination.jdbc.InboxCleanup;
 import io.coordination.jdbc.JdbcInbox;
+import io.coordination.jdbc.StoreBackedInstances;
 import io.coordination.test.VirtualTime;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -105,7 +105,8 @@ class ExactlyOnceAutoConfigurationTests {
 
     @Test
     void rowsOfInstanceStoppedAWeekAgoAreDeleted() {
-        singleInstance.withBean(Listeners.class)
+        singleInstance
+                .withBean(Listeners.class)
                 .withPropertyValues("coordination.node-id=old")
                 .run(started -> started.getBean(CrossInstanceSynchronizer.class)
                         .publish("seats", "A-12", PublishOptions.defaults().withGuarantee(Guarantee.HANDLED))

@@ -109,7 +109,8 @@ class JdbcFencingAutoConfigurationTests {
 
     @Test
     void guardIsNotCreatedForAmbiguousDataSources() {
-        withTwoDataSources("").run(started -> assertThat(started).hasNotFailed().doesNotHaveBean(JdbcFencingGuard.class));
+        withTwoDataSources("")
+                .run(started -> assertThat(started).hasNotFailed().doesNotHaveBean(JdbcFencingGuard.class));
     }
 
     @Test

@@ -172,8 +172,7 @@ class JdbcLocksAutoConfigurationTests {
                     assertThat(onlyConnection.isClosed()).isFalse();
                     assertThatExceptionOfType(LockNotAcquiredException.class)
                             .isThrownBy(() -> locks.acquire(SEAT, ONCE.withWaitAtMost(Duration.ofMillis(500))))
-                            .withMessageContainingAll(
-                                    "The connection pool " + CustomPool.class.getName(), "exhausted")
+                            .withMessageContainingAll("The connection pool " + CustomPool.class.getName(), "exhausted")
                             .withMessageNotContaining("check the store");
                 }
                 assertThat(output.getAll()).containsOnlyOnce("Locks cannot open dedicated connections");

@@ -3,9 +3,9 @@ package io.coordination.spring.autoconfigure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.ProcessId;
-import io.coordination.jdbc.StoreBackedInstances;
 import io.coordination.jdbc.JdbcRegistry;
 import io.coordination.jdbc.LockTable;
+import io.coordination.jdbc.StoreBackedInstances;
 import io.coordination.redis.RealRedis;
 import io.coordination.redis.RedisRegistry;
 import io.coordination.spring.actuate.CoordinationNode;
@@ -85,12 +85,13 @@ class NodeIdClaimTests {
                         () -> new LettuceConnectionFactory(
                                 "localhost", RealRedis.connections().getPort()));
 
-        application.run(
-                instance -> assertThat(instance.getBean(CoordinationNode.class).id()).isEqualTo(host + ".2"));
+        application.run(instance ->
+                assertThat(instance.getBean(CoordinationNode.class).id()).isEqualTo(host + ".2"));
         application
                 .withPropertyValues("coordination.node-id=" + host)
-                .run(instance ->
-                        assertThat(instance.getBean(CoordinationNode.class).id()).isEqualTo(host));
+                .run(instance -> assertThat(
+                                instance.getBean(CoordinationNode.class).id())
+                        .isEqualTo(host));
     }
 
     @Test
@@ -132,6 +133,7 @@ class NodeIdClaimTests {
 
         assertThat(take(new NodeIdClaim(unavailable, unavailable), machine)).isEqualTo("host");
         assertThat(take(new NodeIdClaim(unavailable, unavailable), machine)).isEqualTo("host.2");
-        assertThat(take(new NodeIdClaim(unavailable, unavailable), container("localhost"))).matches("localhost\\.\\d{9}");
+        assertThat(take(new NodeIdClaim(unavailable, unavailable), container("localhost")))
+                .matches("localhost\\.\\d{9}");
     }
 }

@@ -75,8 +75,7 @@ class NormalStopsTests {
 
     @ParameterizedTest
     @CsvSource({"H2,true", "POSTGRESQL,false"})
-    void stoppedInstanceWithInboxCatchesUpAfterRestart(
-            String store, boolean isDirect, CapturedOutput output) {
+    void stoppedInstanceWithInboxCatchesUpAfterRestart(String store, boolean isDirect, CapturedOutput output) {
         Function<String, ConfigurableApplicationContext> start = node -> instances.start(
                 store,
                 List.of(Application.class, Totals.class),
@@ -129,7 +128,8 @@ class NormalStopsTests {
         instance.close();
         assertThat(output.toString().substring(outputLengthBeforeStop)).doesNotContainPattern(WARNING);
         assertThat(database.queryForList(
-                        "select id from coordination_outbox where application like ?", "%" + instances.application + "%"))
+                        "select id from coordination_outbox where application like ?",
+                        "%" + instances.application + "%"))
                 .hasSize(100);
     }
 

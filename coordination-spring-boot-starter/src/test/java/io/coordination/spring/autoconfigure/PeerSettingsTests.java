@@ -137,7 +137,8 @@ class PeerSettingsTests {
 
     @Test
     void nodeIdWithDotRequiresBrackets(CapturedOutput output) {
-        assertStartupFails("--coordination.peers.members.box.a=ws://localhost:8090", "--coordination.node-id=box.a", SECRET);
+        assertStartupFails(
+                "--coordination.peers.members.box.a=ws://localhost:8090", "--coordination.node-id=box.a", SECRET);
         assertThat(output).contains("coordination.peers.members.\"[box.a]\".");
 
         application()
@@ -192,7 +193,8 @@ class PeerSettingsTests {
     @Test
     void dataDirectoryOfAnotherInstanceIsRejected(CapturedOutput output, @TempDir Path directory) throws Exception {
         Path file = Files.createFile(directory.resolve("not-a-directory"));
-        assertStartupFails(member("box-a"), "--coordination.node-id=box-a", SECRET, "--coordination.peers.data-directory=" + file);
+        assertStartupFails(
+                member("box-a"), "--coordination.node-id=box-a", SECRET, "--coordination.peers.data-directory=" + file);
 
         assertThat(output).contains("APPLICATION FAILED TO START").contains(file.toString());
 

@@ -11,8 +11,9 @@ class PropertiesPageTests {
 
     private static final Path PAGE = Path.of("../docs/properties.md");
 
-    private static final String REGENERATION_HINT =
-            "docs/properties.md does not match the Javadoc of the properties." + " To regenerate it: mvn -pl coordination-spring-boot-starter -am test" + " -Dtest=PropertiesPageTests -Dsurefire.failIfNoSpecifiedTests=false" + " -Dproperties.page=write";
+    private static final String REGENERATION_HINT = "docs/properties.md does not match the Javadoc of the properties."
+            + " To regenerate it: mvn -pl coordination-spring-boot-starter -am test"
+            + " -Dtest=PropertiesPageTests -Dsurefire.failIfNoSpecifiedTests=false" + " -Dproperties.page=write";
 
     @Test
     void pageMatchesConfigurationMetadata() throws IOException {

@@ -204,8 +204,8 @@ class TypedValuesTests {
               messages: {buffered-bytes: lots, topics: sales}
               operations.timeout: 366 days
             """)))
-                .contains(
-                        "coordination.jdbc: This section must not have a value." + " Set the properties under it, such as coordination.jdbc.")
+                .contains("coordination.jdbc: This section must not have a value."
+                        + " Set the properties under it, such as coordination.jdbc.")
                 .contains("coordination.locks.lease: \"1m30\" is not a duration. Write it as 30s, ")
                 .contains("coordination.locks.renew: The value must be true or false, but was \"maybe\".")
                 .contains("coordination.locks.when-busy: The value must be one of fail, skip.")
@@ -248,7 +248,8 @@ class TypedValuesTests {
 
     @Test
     void applicationConvertersAndPlaceholdersApply() {
-        var application = application("coordination.locks.lease: '${lease}'").withUserConfiguration(CustomConversion.class);
+        var application =
+                application("coordination.locks.lease: '${lease}'").withUserConfiguration(CustomConversion.class);
 
         assertThat(bound(application).locks().lease()).hasSeconds(90);
     }

@@ -101,8 +101,8 @@ class UnavailableStoreAtStartupTests {
         assertThat(output).contains("Redis is not responding, and no locks can be granted until it does");
     }
 
-    private static void assertLocksWorkOnceStoreStarts(ApplicationContextRunner application, Callable<AutoCloseable> start)
-            throws Exception {
+    private static void assertLocksWorkOnceStoreStarts(
+            ApplicationContextRunner application, Callable<AutoCloseable> start) throws Exception {
         AtomicReference<AutoCloseable> storeServer = new AtomicReference<>(() -> {});
         try {
             application.run(started -> {

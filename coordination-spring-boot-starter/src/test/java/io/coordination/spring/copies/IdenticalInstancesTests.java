@@ -95,7 +95,8 @@ class IdenticalInstancesTests {
         awaitOneLeader();
 
         instances.remove(0).close();
-        instances.forEach(instance -> eventually(() -> assertThat(members(instance)).hasSize(1)));
+        instances.forEach(
+                instance -> eventually(() -> assertThat(members(instance)).hasSize(1)));
         awaitOneLeader();
     }
 

@@ -51,8 +51,7 @@ class ObservedInstancesTests {
         eventually(() -> assertThat(health().getDetails()).containsEntry("unreachable", List.of("other")));
         assertThat(health().getStatus()).isEqualTo(Status.UP);
         assertThat(health().getDetails().get("problems")).asString().contains(WARNING, "coordination.peers.secret");
-        assertThat(pageProblems())
-                .containsExactly("other cannot be reached by observer, although it is registered.");
+        assertThat(pageProblems()).containsExactly("other cannot be reached by observer, although it is registered.");
         eventually(() -> assertThat(values("peers.unreachable")).containsExactly(1.0));
 
         start("other");

@@ -158,7 +158,8 @@ class FreshCollectionsTests {
         bank.onOtherInstance(other -> other.persist(saved));
         bank.request(() -> {
             bank.entities.find(Customer.class, saved.id).roles.add("buyer");
-            bank.onOtherInstance(other -> other.find(Customer.class, saved.id).roles.add("seller"));
+            bank.onOtherInstance(
+                    other -> other.find(Customer.class, saved.id).roles.add("seller"));
             assertThatThrownBy(() -> bank.service.locked(saved.id, () -> {}))
                     .isInstanceOf(OptimisticLockingFailureException.class);
         });

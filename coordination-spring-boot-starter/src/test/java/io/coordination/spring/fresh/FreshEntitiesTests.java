@@ -209,7 +209,8 @@ class FreshEntitiesTests {
             addCard(bank.find(withNewCard));
             bank.entities.remove(bank.find(removed));
             bank.entities.persist(persisted);
-            List.of(parent, changed, withNewCard).forEach(id -> bank.withCommittedWallet(id, wallet -> wallet.balance = 10));
+            List.of(parent, changed, withNewCard)
+                    .forEach(id -> bank.withCommittedWallet(id, wallet -> wallet.balance = 10));
             bank.statements.clear();
             bank.lock();
             assertThat(bank.statements).allMatch(sql -> sql.startsWith("select"));

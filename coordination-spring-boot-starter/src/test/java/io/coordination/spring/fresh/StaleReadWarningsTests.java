@@ -183,7 +183,8 @@ class StaleReadWarningsTests {
                     }
                 }))
                 .hasMessageContaining("by zero");
-        postgres.withCommittedWallet(wallet, failed -> assertThat(failed.balance).isEqualTo(-1));
+        postgres.withCommittedWallet(
+                wallet, failed -> assertThat(failed.balance).isEqualTo(-1));
     }
 
     @Test

@@ -67,15 +67,18 @@ class CronTimesTests {
     })
     void timesAroundZoneTransitionsMatchBruteForceSearch(ZoneId zone, int year) {
         List<Instant> transitions = Stream.iterate(
-                        LocalDateTime.of(year, 1, 1, 0, 0).toInstant(ZoneOffset.UTC), time -> nextTransition(zone, time))
+                        LocalDateTime.of(year, 1, 1, 0, 0).toInstant(ZoneOffset.UTC),
+                        time -> nextTransition(zone, time))
                 .skip(1)
                 .takeWhile(time -> time.atZone(zone).getYear() == year)
                 .toList();
 
         assertThat(transitions).hasSizeGreaterThan(1);
         for (Instant transition : transitions) {
-            TIMES_OF_DAY.forEach((cron, matches) -> compare(cron, zone, transition, firstReached(matches, zone, transition)));
-            EVERY_HOUR.forEach((cron, matches) -> compare(cron, zone, transition, matchingInstants(matches, zone, transition)));
+            TIMES_OF_DAY.forEach(
+                    (cron, matches) -> compare(cron, zone, transition, firstReached(matches, zone, transition)));
+            EVERY_HOUR.forEach(
+                    (cron, matches) -> compare(cron, zone, transition, matchingInstants(matches, zone, transition)));
         }
     }
 
@@ -85,14 +88,16 @@ class CronTimesTests {
     }
 
     /** Returns the instants at which the local time matches. */
-    private static NavigableSet<Instant> matchingInstants(Predicate<LocalDateTime> matches, ZoneId zone, Instant transition) {
+    private static NavigableSet<Instant> matchingInstants(
+            Predicate<LocalDateTime> matches, ZoneId zone, Instant transition) {
         return new TreeSet<>(steps(transition, Duration.ofDays(9)).stream()
                 .filter(time -> matches.test(LocalDateTime.ofInstant(time, zone)))
                 .toList());
     }
 
     /** Returns the instants at which the local time first reaches or passes a matching time. */
-    private static NavigableSet<Instant> firstReached(Predicate<LocalDateTime> matches, ZoneId zone, Instant transition) {
+    private static NavigableSet<Instant> firstReached(
+            Predicate<LocalDateTime> matches, ZoneId zone, Instant transition) {
         List<Instant> steps = steps(transition, Duration.ofDays(9));
         NavigableSet<Instant> times = new TreeSet<>();
         LocalDateTime unreached = LocalDateTime.ofInstant(steps.get(0), zone);
@@ -118,7 +123,10 @@ class CronTimesTests {
     }
 
     private static List<Instant> steps(Instant transition, Duration radius) {
-        return Stream.iterate(transition.minus(radius), time -> time.isBefore(transition.plus(radius)), time -> time.plus(STEP))
+        return Stream.iterate(
+                        transition.minus(radius),
+                        time -> time.isBefore(transition.plus(radius)),
+                        time -> time.plus(STEP))
                 .toList();
     }
 

@@ -246,8 +246,8 @@ public abstract class JobStoreContract {
     }
 
     /** Runs the call on several threads per instance. Returns the results, indexed by thread number. */
-    private static List<Set<String>> runConcurrently(List<JobStore> instances, BiFunction<JobStore, Integer, Set<String>> call)
-            throws Exception {
+    private static List<Set<String>> runConcurrently(
+            List<JobStore> instances, BiFunction<JobStore, Integer, Set<String>> call) throws Exception {
         CyclicBarrier start = new CyclicBarrier(THREADS);
         List<Callable<Set<String>>> calls = new ArrayList<>();
         for (int number = 0; number < THREADS; number++) {

@@ -98,7 +98,8 @@ class OncePerTickTests {
         for (int i = 1; i < history.size(); i++) {
             JobRun previous = history.get(i - 1);
             assertThat(history.get(i).tick().time())
-                    .isAfterOrEqualTo(previous.startedAt().plus(previous.duration()).plus(PERIOD));
+                    .isAfterOrEqualTo(
+                            previous.startedAt().plus(previous.duration()).plus(PERIOD));
         }
         assertThat(last.history("cron")).isNotEmpty().allSatisfy(stored -> {
             assertThat(stored.outcome()).isEqualTo(JobRun.Outcome.SUCCEEDED);

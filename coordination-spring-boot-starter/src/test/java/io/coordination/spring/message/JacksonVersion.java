@@ -19,10 +19,12 @@ enum JacksonVersion {
     }
 
     /** Creates a codec with the settings that apply to this version. */
-    PayloadCodec payloads(UnaryOperator<ObjectMapper> jackson2Settings, UnaryOperator<JsonMapper.Builder> jackson3Settings) {
+    PayloadCodec payloads(
+            UnaryOperator<ObjectMapper> jackson2Settings, UnaryOperator<JsonMapper.Builder> jackson3Settings) {
         return this == JACKSON_2
                 ? new JsonPayloads(Jackson2Mapper.of(jackson2Settings.apply(new ObjectMapper())))
-                : new JsonPayloadCodec(jackson3Settings.apply(JsonMapper.builder()).build());
+                : new JsonPayloadCodec(
+                        jackson3Settings.apply(JsonMapper.builder()).build());
     }
 
     ValueCodec journal() {

@@ -60,7 +60,8 @@ class AnnotationValidatorTests {
         assertProblems(
                 LockContext.with(Keys.class),
                 "Keys.unparsable(Order): key = \"#order.\" is not a SpEL expression",
-                "Keys.unknown(Order): key = \"#ordr.id\" uses the unknown variable #ordr; known" + " variables: #order, #p0",
+                "Keys.unknown(Order): key = \"#ordr.id\" uses the unknown variable #ordr; known"
+                        + " variables: #order, #p0",
                 "Keys.unknownProperty(Order): key = \"#order.idd\" uses the unknown property idd of Order",
                 "Keys.unknownDeepProperty(Order): key = \"#order.address.town\" uses the unknown property town of Address",
                 "Keys.unknownMethod(Order): key = \"#order.number()\" calls the unknown method number of Order",
@@ -131,7 +132,8 @@ class AnnotationValidatorTests {
     @Test
     void beanCreatedTooEarlyForAProxyIsReported() {
         assertProblems(
-                LockContext.with(Valid.class, EarlyPostProcessor.class), "Valid.run(): the bean has no proxy with the advice");
+                LockContext.with(Valid.class, EarlyPostProcessor.class),
+                "Valid.run(): the bean has no proxy with the advice");
     }
 
     @Test
@@ -174,7 +176,9 @@ class AnnotationValidatorTests {
             assertThat(app.getStartupFailure()).isInstanceOf(InvalidAnnotationException.class);
             String message = app.getStartupFailure().getMessage();
             assertThat(message)
-                    .contains(List.of(expected).stream().map(problem -> "$" + problem).toList());
+                    .contains(List.of(expected).stream()
+                            .map(problem -> "$" + problem)
+                            .toList());
             assertThat(message.lines().skip(1)).as(message).hasSize(expected.length);
         });
     }

@@ -64,7 +64,8 @@ class DurableDeclarationTests {
     @Test
     void allInvalidDeclarationsAreReportedAtStartup() {
         assertThatExceptionOfType(InvalidAnnotationException.class)
-                .isThrownBy(() -> applications.start(List.of(InvalidOperations.class, ValidOperation.class, Inherited.class)))
+                .isThrownBy(() ->
+                        applications.start(List.of(InvalidOperations.class, ValidOperation.class, Inherited.class)))
                 .withMessageContainingAll(
                         "unnamed(): durable: the operation must have a name",
                         "must not return a Flux",
@@ -78,14 +79,18 @@ class DurableDeclarationTests {
     @Test
     void valuesThatAreNotStoredCanHaveAnyType() {
         InputStream data = InputStream.nullInputStream();
-        assertThat(applications.start(List.of(ValidOperation.class)).getBean(ValidOperation.class).upload(data))
+        assertThat(applications
+                        .start(List.of(ValidOperation.class))
+                        .getBean(ValidOperation.class)
+                        .upload(data))
                 .isSameAs(data);
     }
 
     @Test
     void missingTablesFailStartupAndNameTheScript() {
         assertThatException()
-                .isThrownBy(() -> applications.start(List.of(ValidOperation.class), "coordination.jdbc.initialize-schema=never"))
+                .isThrownBy(() ->
+                        applications.start(List.of(ValidOperation.class), "coordination.jdbc.initialize-schema=never"))
                 .withStackTraceContaining("R__coordination_tables.sql");
     }
 

@@ -251,10 +251,11 @@ class DurableMethodsTests {
         ConfigurableApplicationContext application = start("coordination.operations.durable.maximum-size=1KB");
         Steps steps = application.getBean(Steps.class);
         int available = 1_024 - "[{\"id\":1,\"seats\":[\"\"]}]".length();
-        assertThat(steps.mono(new Order(1, List.of("x".repeat(available)))).block()).isEqualTo("emitted");
+        assertThat(steps.mono(new Order(1, List.of("x".repeat(available)))).block())
+                .isEqualTo("emitted");
         assertThatExceptionOfType(DurableOperationException.class)
-                .isThrownBy(() ->
-                        steps.mono(new Order(2, List.of("x".repeat(available + 1)))).block())
+                .isThrownBy(() -> steps.mono(new Order(2, List.of("x".repeat(available + 1))))
+                        .block())
                 .withMessageContaining("must have at most 1024 bytes as JSON, but had 1025");
         assertThat(calls(application)).containsExactly("mono 1");
     }

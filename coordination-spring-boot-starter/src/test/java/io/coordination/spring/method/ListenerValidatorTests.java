@@ -24,7 +24,8 @@ class ListenerValidatorTests {
                 "Unreachable.shared(String): a static method would be called without the bean",
                 "Unreachable.answers(String): it returns CompletableFuture, which would be ignored",
                 "Unreachable.nothing(): it takes 0 parameters that are not valid for a listener",
-                "Unreachable.three(String, ReceivedMessage, int): it takes 3 parameters that are not" + " valid for a listener",
+                "Unreachable.three(String, ReceivedMessage, int): it takes 3 parameters that are not"
+                        + " valid for a listener",
                 "Unreachable.two(String, String): it takes 2 parameters that are not valid for a" + " listener",
                 "Unreachable.rawMessage(ReceivedMessage): its payload type cannot be determined",
                 "Unreachable.wildcardMessage(ReceivedMessage): its payload type cannot be determined",
@@ -51,7 +52,8 @@ class ListenerValidatorTests {
         assertProblems(
                 ListenerContext.with(Names.class, SubscriberBean.class),
                 "Names.on(",
-                "Names.board(String): its name \"board\" is also used by the bean \"boardSubscriber\"." + " Rename one of them.");
+                "Names.board(String): its name \"board\" is also used by the bean \"boardSubscriber\"."
+                        + " Rename one of them.");
     }
 
     @Test
@@ -75,7 +77,8 @@ class ListenerValidatorTests {
     void listenerWithoutMessagingIsReported() {
         assertProblems(
                 LockContext.with(Listener.class),
-                "Listener.on(String): no messages can be delivered to it." + " Do not exclude CoordinationMessagesAutoConfiguration.");
+                "Listener.on(String): no messages can be delivered to it."
+                        + " Do not exclude CoordinationMessagesAutoConfiguration.");
     }
 
     private static void assertProblems(ApplicationContextRunner runner, String... expected) {

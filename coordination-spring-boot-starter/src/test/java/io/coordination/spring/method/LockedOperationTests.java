@@ -73,7 +73,8 @@ class LockedOperationTests {
         run((app, sales, locks, executor) -> {
             try (Lease otherLease = locks.acquire(SALE)) {
                 otherLease.ensureHeld();
-                assertThat(OperationContexts.failureOf(OperationContexts.onOtherThread(() -> sales.sell("1", () -> "ran"))))
+                assertThat(OperationContexts.failureOf(
+                                OperationContexts.onOtherThread(() -> sales.sell("1", () -> "ran"))))
                         .isInstanceOf(LockNotAcquiredException.class);
                 assertThat(sales.skipped("1", () -> "ran")).isEmpty();
                 assertThat(sales.skippedStage("1", () -> "ran").join()).isEmpty();

@@ -24,14 +24,16 @@ class OnStoreFailureTests {
 
     @Test
     void callFailsSkipsOrProceedsAsConfigured() {
-        LockContext.with(Desk.class).withUserConfiguration(FailingStoreConfiguration.class).run(app -> {
-            Desk desk = app.getBean(Desk.class);
-            assertThatExceptionOfType(LockNotAcquiredException.class)
-                    .isThrownBy(desk::fails)
-                    .withMessageContaining("the database is unavailable");
-            assertThat(desk.skips()).isEmpty();
-            assertThat(desk.proceeds()).isEqualTo("ran");
-        });
+        LockContext.with(Desk.class)
+                .withUserConfiguration(FailingStoreConfiguration.class)
+                .run(app -> {
+                    Desk desk = app.getBean(Desk.class);
+                    assertThatExceptionOfType(LockNotAcquiredException.class)
+                            .isThrownBy(desk::fails)
+                            .withMessageContaining("the database is unavailable");
+                    assertThat(desk.skips()).isEmpty();
+                    assertThat(desk.proceeds()).isEqualTo("ran");
+                });
     }
 
     @Test
@@ -45,11 +47,10 @@ class OnStoreFailureTests {
     @Test
     void operationCannotProceedWithoutItsLock() {
         LockContext.with(ProceedingOperation.class)
-                .run(
-                        failed -> assertThat(failed)
-                                .getFailure()
-                                .hasStackTraceContaining(
-                                        "onStoreFailure: an operation, a Mono, a Flux or a Flow cannot" + " run without its lock"));
+                .run(failed -> assertThat(failed)
+                        .getFailure()
+                        .hasStackTraceContaining("onStoreFailure: an operation, a Mono, a Flux or a Flow cannot"
+                                + " run without its lock"));
     }
 
     static class Desk {
@@ -84,7 +85,8 @@ class OnStoreFailureTests {
         LeaseStore store() {
             return new LeaseStore() {
 
-                private final IllegalStateException unavailable = new IllegalStateException("the database is unavailable");
+                private final IllegalStateException unavailable =
+                        new IllegalStateException("the database is unavailable");
 
                 @Override
                 public void acquire(LeaseRequest request, Consumer<? super AcquireAnswer> reply) {

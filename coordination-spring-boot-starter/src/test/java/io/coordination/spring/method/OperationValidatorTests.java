@@ -65,9 +65,12 @@ class OperationValidatorTests {
     void invalidDependenciesAreReported() {
         assertProblems(
                 LockContext.with(Dependencies.class),
-                "Dependencies.unknown(String): dependsOn = \"pikc\" is not the name of an annotated" + " operation; known operations: Dependencies.unknown, more, pack, pick, without",
-                "Dependencies.withoutId(): dependsOn = \"pick\" refers to the operation with that name" + " and the same id, but this operation has no id",
-                "Dependencies.more(String): dependsOn = \"without\" refers to the operation with that" + " name and the same id, but that operation has no id",
+                "Dependencies.unknown(String): dependsOn = \"pikc\" is not the name of an annotated"
+                        + " operation; known operations: Dependencies.unknown, more, pack, pick, without",
+                "Dependencies.withoutId(): dependsOn = \"pick\" refers to the operation with that name"
+                        + " and the same id, but this operation has no id",
+                "Dependencies.more(String): dependsOn = \"without\" refers to the operation with that"
+                        + " name and the same id, but that operation has no id",
                 "Dependencies.more(String): dependsOn has a blank entry");
     }
 
@@ -77,14 +80,16 @@ class OperationValidatorTests {
                 .withBean("imports", AtomicOperationExecutor.class, AtomicOperationExecutor::create);
         assertProblems(
                 context.withBean("exports", AtomicOperationExecutor.class, AtomicOperationExecutor::create),
-                "ValidOperation.operation(): cannot determine the executor for this and all other" + " annotated operations, because there are several beans: imports, exports." + " Mark one of them as @Primary.");
+                "ValidOperation.operation(): cannot determine the executor for this and all other"
+                        + " annotated operations, because there are several beans: imports, exports."
+                        + " Mark one of them as @Primary.");
         context.withBean(
                         "exports",
                         AtomicOperationExecutor.class,
                         AtomicOperationExecutor::create,
                         definition -> definition.setPrimary(true))
-                .run(started ->
-                        assertThat(started.getBean(ValidOperation.class).operation()).isEqualTo("done"));
+                .run(started -> assertThat(started.getBean(ValidOperation.class).operation())
+                        .isEqualTo("done"));
     }
 
     static class ValidOperation {
@@ -106,7 +111,9 @@ class OperationValidatorTests {
     void invalidRollbackMethodsAreReported() {
         assertProblems(
                 LockContext.with(Rollbacks.class),
-                "Rollbacks.missing(String): rollback = \"none\" was not found: Rollbacks has no other" + " method of that name. Add one that takes (String), (String, RollbackContext)," + " (String, Throwable), (RollbackContext) or nothing.",
+                "Rollbacks.missing(String): rollback = \"none\" was not found: Rollbacks has no other"
+                        + " method of that name. Add one that takes (String), (String, RollbackContext),"
+                        + " (String, Throwable), (RollbackContext) or nothing.",
                 "Rollbacks.itself(): rollback = \"itself\" was not found",
                 "Rollbacks.wrong(String): rollback = \"takesInt\" has incompatible parameters: ",
                 "Rollbacks.ambiguous(String): rollback = \"two\" is ambiguous: ",

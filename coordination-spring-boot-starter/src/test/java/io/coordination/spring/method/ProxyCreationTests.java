@@ -99,8 +99,8 @@ class ProxyCreationTests {
     @Test
     void classAnnotationWorksWithJdkProxy() {
         withInterfaceProxies()
-                .run(app ->
-                        assertThat(app.getBean(Counter.class).annotatedOnClass()).isTrue());
+                .run(app -> assertThat(app.getBean(Counter.class).annotatedOnClass())
+                        .isTrue());
     }
 
     @Test

@@ -66,7 +66,8 @@ class ProxyKindsTests {
                         CoordinationMessagesAutoConfiguration.class,
                         CoordinationElectionAutoConfiguration.class))
                 .withPropertyValues(
-                        "coordination.election.groups.tills.priority=0", "spring.aop.proxy-target-class=" + kind.proxyTargetClass)
+                        "coordination.election.groups.tills.priority=0",
+                        "spring.aop.proxy-target-class=" + kind.proxyTargetClass)
                 .run(app -> {
                     assertThat(app).hasNotFailed();
                     Port<Order> port = app.getBean(Port.class);

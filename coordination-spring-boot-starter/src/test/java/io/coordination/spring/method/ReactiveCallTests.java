@@ -208,8 +208,8 @@ class ReactiveCallTests {
                                 () -> loseLease(time).then(Mono.error(new IllegalStateException("own"))))
                         .block(TIMEOUT))
                 .hasMessage("own")
-                .satisfies(
-                        failure -> assertThat(failure.getSuppressed()).hasAtLeastOneElementOfType(LeaseLostException.class)));
+                .satisfies(failure ->
+                        assertThat(failure.getSuppressed()).hasAtLeastOneElementOfType(LeaseLostException.class)));
     }
 
     @Test

@@ -72,8 +72,8 @@ class ReactiveOperationTests {
     void fluxStreamsValuesWithBackpressure() {
         run((feed, executor) -> {
             AtomicInteger emitted = new AtomicInteger();
-            Flux<String> flux =
-                    feed.flux("a", () -> Flux.range(1, 1000).doOnNext(emitted::set).map(String::valueOf));
+            Flux<String> flux = feed.flux(
+                    "a", () -> Flux.range(1, 1000).doOnNext(emitted::set).map(String::valueOf));
             List<String> seen = new CopyOnWriteArrayList<>();
             var subscriber = new reactor.core.publisher.BaseSubscriber<String>() {
                 @Override
@@ -116,7 +116,8 @@ class ReactiveOperationTests {
                             .block(TIMEOUT))
                     .hasMessage("thrown");
             assertThat(feed.notes())
-                    .containsExactly("undone a FAILED", "notified", "value", "undone b FAILED", "notified", "undone c FAILED");
+                    .containsExactly(
+                            "undone a FAILED", "notified", "value", "undone b FAILED", "notified", "undone c FAILED");
         });
     }
 

@@ -122,7 +122,9 @@ class SeveralLocksCallTests {
         run((bank, locks) -> {
             Lease audit = locks.acquireAsync(AUDIT, LockOptions.defaults()).join();
             assertThat(bank.audited()).isEmpty();
-            assertThat(held(locks)).as("the account's minimum hold must not apply").containsExactly(AUDIT);
+            assertThat(held(locks))
+                    .as("the account's minimum hold must not apply")
+                    .containsExactly(AUDIT);
             audit.close();
 
             Lease account = locks.acquireAsync(A, LockOptions.defaults()).join();

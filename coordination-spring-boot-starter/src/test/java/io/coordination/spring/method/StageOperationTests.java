@@ -27,8 +27,8 @@ class StageOperationTests {
             CompletableFuture<String> result = jobs.future(() -> work);
             assertThat(result).isNotDone();
             assertThat(executor.counts().running()).isEqualTo(1);
-            CompletableFuture<CompletableFuture<String>> second =
-                    OperationContexts.onOtherThread(() -> jobs.future(() -> CompletableFuture.completedFuture("second")));
+            CompletableFuture<CompletableFuture<String>> second = OperationContexts.onOtherThread(
+                    () -> jobs.future(() -> CompletableFuture.completedFuture("second")));
             await().until(() -> executor.operations().size() == 2);
             assertThat(second).isNotDone();
             work.complete("first");

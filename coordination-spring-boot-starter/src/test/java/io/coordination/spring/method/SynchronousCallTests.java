@@ -184,8 +184,9 @@ class SynchronousCallTests {
                         throw new IllegalStateException("own");
                     }))
                     .hasMessage("own")
-                    .satisfies(thrown ->
-                            assertThat(thrown.getSuppressed()).hasSize(1).hasOnlyElementsOfType(LeaseLostException.class));
+                    .satisfies(thrown -> assertThat(thrown.getSuppressed())
+                            .hasSize(1)
+                            .hasOnlyElementsOfType(LeaseLostException.class));
         });
     }
 
@@ -195,10 +196,12 @@ class SynchronousCallTests {
             DistributedLockManager locks = app.getBean(DistributedLockManager.class);
             JumpingTime time = app.getBean(JumpingTime.class);
             assertThatThrownBy(() -> app.getBean(Desk.class)
-                            .interruptedWhenLost(() -> time.expire(locks.current().orElseThrow())))
+                            .interruptedWhenLost(
+                                    () -> time.expire(locks.current().orElseThrow())))
                     .isInstanceOf(InterruptedException.class)
-                    .satisfies(thrown ->
-                            assertThat(thrown.getSuppressed()).hasSize(1).hasOnlyElementsOfType(LeaseLostException.class));
+                    .satisfies(thrown -> assertThat(thrown.getSuppressed())
+                            .hasSize(1)
+                            .hasOnlyElementsOfType(LeaseLostException.class));
             assertThat(Thread.interrupted()).isFalse();
         });
     }

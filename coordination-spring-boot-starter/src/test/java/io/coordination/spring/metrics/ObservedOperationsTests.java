@@ -129,7 +129,8 @@ class ObservedOperationsTests {
     @Test
     void nestedRollbackRunsInOuterObservation() {
         AtomicReference<@Nullable Observation> duringRollback = new AtomicReference<>();
-        Operation<String> inner = ship().withRollback(context -> duringRollback.set(observations.getCurrentObservation()));
+        Operation<String> inner =
+                ship().withRollback(context -> duringRollback.set(observations.getCurrentObservation()));
         Operation<String> outer = Operation.of("outer", context -> {
             context.execute(inner);
             throw new IllegalStateException("no truck");

@@ -149,8 +149,8 @@ class OperationMetersTests {
     void nestedOperationRecordsNoWaitTime() throws Exception {
         operations.execute(Operation.of("outer", context -> context.execute(ship())));
 
-        await().untilAsserted(
-                        () -> assertThat(timerCount("medium", "success", "none")).isEqualTo(1));
+        await().untilAsserted(() ->
+                assertThat(timerCount("medium", "success", "none")).isEqualTo(1));
         await().untilAsserted(() -> assertThat(waitCount("medium")).isEqualTo(1));
     }
 
@@ -188,8 +188,9 @@ class OperationMetersTests {
 
         registry.getMeters().stream()
                 .collect(Collectors.groupingBy(meter -> meter.getId().getName(), Collectors.toList()))
-                .forEach((name, metersOfName) -> assertThat(
-                                metersOfName.stream().map(OperationMetersTests::keys).distinct())
+                .forEach((name, metersOfName) -> assertThat(metersOfName.stream()
+                                .map(OperationMetersTests::keys)
+                                .distinct())
                         .as(name)
                         .hasSize(1));
     }

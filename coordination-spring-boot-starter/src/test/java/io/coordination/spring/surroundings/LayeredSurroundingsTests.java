@@ -55,7 +55,8 @@ class LayeredSurroundingsTests {
 
     @Test
     void allLayersAreClosedEvenIfSomeFail() {
-        Scope scope = layered(new Layer("a"), new FailingOnClose("b"), new FailingOnClose("c")).enter();
+        Scope scope = layered(new Layer("a"), new FailingOnClose("b"), new FailingOnClose("c"))
+                .enter();
 
         assertThatThrownBy(scope::close)
                 .hasMessage("c out")

@@ -68,7 +68,8 @@ class ReplicatedSetTests {
         }
     }
 
-    private static void step(Endpoint endpoint, Endpoint other, SplittableRandom random) throws MalformedMessageException {
+    private static void step(Endpoint endpoint, Endpoint other, SplittableRandom random)
+            throws MalformedMessageException {
         List<String> fact = List.of("x".repeat(3_000) + random.nextInt(30));
         switch (random.nextInt(12)) {
             case 0 -> endpoint.inFlight.poll();
@@ -93,8 +94,7 @@ class ReplicatedSetTests {
     /** Eleven of these facts fill a batch, so with 22 facts the last batch is exactly full. */
     @ParameterizedTest
     @ValueSource(ints = {0, 22, 23})
-    void factsAreCompleteAfterLastBatchAndKeptInResync(int count)
-            throws MalformedMessageException {
+    void factsAreCompleteAfterLastBatchAndKeptInResync(int count) throws MalformedMessageException {
         Endpoint sender = new Endpoint();
         Endpoint receiver = new Endpoint();
         IntStream.range(0, count).forEach(i -> sender.set.add(List.of("x".repeat(3_000) + i)));

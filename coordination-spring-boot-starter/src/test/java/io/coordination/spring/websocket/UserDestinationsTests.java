@@ -20,8 +20,8 @@ class UserDestinationsTests {
      */
     @ParameterizedTest
     @CsvSource({"/user,/,/queue/notes,false", "/private/,.,/notes.new,true"})
-    void brokerWithoutPrefixesReachesRemoteUsers(
-            String prefix, String separator, String queue, boolean isOrdered) throws Exception {
+    void brokerWithoutPrefixesReachesRemoteUsers(String prefix, String separator, String queue, boolean isOrdered)
+            throws Exception {
         String[] properties = {
             "chat.prefixes=",
             "chat.user-prefix=" + prefix,

@@ -34,7 +34,8 @@ final class BackgroundTasks {
                         .join();
             } catch (CompletionException failed) {
                 failures.add(new AssertionError(
-                        "The action that the other instance ran before releasing a requested lock has" + " failed: " + failed.getCause(),
+                        "The action that the other instance ran before releasing a requested lock has" + " failed: "
+                                + failed.getCause(),
                         failed.getCause()));
             }
         }

@@ -182,16 +182,22 @@ final class CompetingLeaseStore implements LeaseStore, WakeUps {
 
     private void awaitReleaseOf(Resource lock) {
         if (!monitor.await(() -> applicationLeases.keySet().stream().noneMatch(Permits.of(lock)))) {
-            throw new IllegalStateException("The application holds the lock " + lock + " and does not release it, so the other instance cannot hold it." + " Let the other instance hold the lock before the application requests it, or take it away.");
+            throw new IllegalStateException("The application holds the lock " + lock
+                    + " and does not release it, so the other instance cannot hold it."
+                    + " Let the other instance hold the lock before the application requests it, or take it away.");
         }
     }
 
     /** Takes the lock away once the application holds it. */
     HeldLock takeAway(Resource resource) {
         return take(resource, true, () -> {
-            if (!monitor.await(
-                    () -> applicationLeases.keySet().stream().anyMatch(Permits.of(resource)) || wholeLockOf(resource) != null)) {
-                throw new IllegalStateException("The application does not hold the lock " + resource + ", so the other instance cannot take it away. The application holds " + TakenLocks.describe(applicationLeases.keySet()) + ". Take it away while the method runs: from code that the method calls, or on another" + " thread.");
+            if (!monitor.await(() -> applicationLeases.keySet().stream().anyMatch(Permits.of(resource))
+                    || wholeLockOf(resource) != null)) {
+                throw new IllegalStateException("The application does not hold the lock " + resource
+                        + ", so the other instance cannot take it away. The application holds "
+                        + TakenLocks.describe(applicationLeases.keySet())
+                        + ". Take it away while the method runs: from code that the method calls, or on another"
+                        + " thread.");
             }
             partiallyHeld.remove(resource);
         });
@@ -211,7 +217,8 @@ final class CompetingLeaseStore implements LeaseStore, WakeUps {
                     .toList()
                     .forEach(each -> revokedLeases.add(applicationLeases.remove(each)));
             revokedLeases.forEach(revoked -> revoked.isRevoked = true);
-            HeldLock taken = otherInstanceLocks.computeIfAbsent(resource, free -> claim(resource, revokedLeases, failsFast));
+            HeldLock taken =
+                    otherInstanceLocks.computeIfAbsent(resource, free -> claim(resource, revokedLeases, failsFast));
             evict(revokedLeases);
             return taken;
         });
@@ -220,7 +227,8 @@ final class CompetingLeaseStore implements LeaseStore, WakeUps {
     }
 
     private void evict(List<ApplicationLease> revokedLeases) {
-        revokedLeases.forEach(revoked -> store.release(revoked.request.resource(), revoked.request.ticket(), released -> {}));
+        revokedLeases.forEach(
+                revoked -> store.release(revoked.request.resource(), revoked.request.ticket(), released -> {}));
     }
 
     private HeldLock claim(Resource resource, List<ApplicationLease> revokedLeases, boolean failsFast) {
@@ -315,7 +323,9 @@ final class CompetingLeaseStore implements LeaseStore, WakeUps {
                 return isDisconnected || otherInstanceLocks.keySet().containsAll(Permits.first(permits, resource));
             }
             HeldLock held = otherInstanceLocks.get(resource);
-            return held != null ? held.failsFast : isDisconnected && !resource.name().equals(LEADER);
+            return held != null
+                    ? held.failsFast
+                    : isDisconnected && !resource.name().equals(LEADER);
         });
     }
 

@@ -40,7 +40,8 @@ public final class OtherInstance {
      *
      * @param coordinator supplies the application's coordinator, or null if it is not known
      */
-    OtherInstance(CompetingLeaseStore leaseStore, TakenLocks taken, Supplier<@Nullable InstanceCoordinator> coordinator) {
+    OtherInstance(
+            CompetingLeaseStore leaseStore, TakenLocks taken, Supplier<@Nullable InstanceCoordinator> coordinator) {
         this.leaseStore = leaseStore;
         this.taken = taken;
         this.coordinator = coordinator;
@@ -166,7 +167,8 @@ public final class OtherInstance {
         InstanceCoordinator.Subscription subscription = coordinator.watch(listener);
         try {
             if (!elected.await(Monitor.DEFAULT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
-                throw new IllegalStateException("The other instance no longer leads \"" + group + "\", but the application has not taken over: " + coordinator.status(group));
+                throw new IllegalStateException("The other instance no longer leads \"" + group
+                        + "\", but the application has not taken over: " + coordinator.status(group));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

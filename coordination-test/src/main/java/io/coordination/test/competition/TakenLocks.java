@@ -87,14 +87,19 @@ final class TakenLocks implements LockObserver {
     }
 
     private @Nullable String failureMessage(Resource expected, int startIndex) {
-        boolean hasEnded = monitor.await(() -> since(startIndex, expected).stream().allMatch(taken -> taken.hasEnded));
+        boolean hasEnded =
+                monitor.await(() -> since(startIndex, expected).stream().allMatch(taken -> taken.hasEnded));
         return monitor.<@Nullable String>within(() -> {
             List<Acquisition> taken = since(startIndex, expected);
             if (taken.isEmpty()) {
-                return "Expected the call to take the lock " + expected + ", but it took " + describeActual(expected, startIndex);
+                return "Expected the call to take the lock " + expected + ", but it took "
+                        + describeActual(expected, startIndex);
             }
             if (!hasEnded) {
-                return "Expected the call to release the lock " + expected + ", but the application still holds it. A lock is released when its method returns," + " when the returned stage completes, or when an enclosing transaction ends: wait for" + " that within the call.";
+                return "Expected the call to release the lock " + expected
+                        + ", but the application still holds it. A lock is released when its method returns,"
+                        + " when the returned stage completes, or when an enclosing transaction ends: wait for"
+                        + " that within the call.";
             }
             return taken.stream()
                     .filter(each -> each.loss != null)
@@ -114,7 +119,8 @@ final class TakenLocks implements LockObserver {
                 .map(taken -> taken.resource)
                 .toList();
         return others.isEmpty()
-                ? "none. An annotated method takes its lock only when it is called on a bean of the" + " application, from outside that bean."
+                ? "none. An annotated method takes its lock only when it is called on a bean of the"
+                        + " application, from outside that bean."
                 : describe(others) + ".";
     }
 

@@ -66,7 +66,9 @@ public final class OperationCrashes {
         }
         if (journal.get().transaction() != null) {
             throw new IllegalStateException(
-                    "The test must not crash an operation within its own transaction, because the" + " operation ends only when that transaction does." + " Remove @Transactional from the test, or begin the transaction within the call.");
+                    "The test must not crash an operation within its own transaction, because the"
+                            + " operation ends only when that transaction does."
+                            + " Remove @Transactional from the test, or begin the transaction within the call.");
         }
         Throwable failure = null;
         journal.get().plan(crash);

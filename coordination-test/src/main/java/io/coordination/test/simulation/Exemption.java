@@ -76,7 +76,8 @@ enum Exemption {
         }
 
         boolean allowsFallingTokens() {
-            return Arrays.stream(values()).anyMatch(exemption -> exemption.allowsFallingTokens && exemption.applies(this));
+            return Arrays.stream(values())
+                    .anyMatch(exemption -> exemption.allowsFallingTokens && exemption.applies(this));
         }
     }
 }

@@ -20,8 +20,8 @@ final class FencedRegister {
         }
         Lease previous = writer;
         if (token == highest && previous != null && !isSame(previous, lease)) {
-            throw new SimulationViolation(
-                    "a fenced register accepted writes from two leases with the same token: " + previous + " and " + lease);
+            throw new SimulationViolation("a fenced register accepted writes from two leases with the same token: "
+                    + previous + " and " + lease);
         }
         highest = token;
         writer = lease;

@@ -72,7 +72,8 @@ final class HistoryChecker {
             leases.add(lease);
         }
         if (waiting.values().stream()
-                .anyMatch(wait -> wait.resource().equals(lease.resource()) && wait.since() < requestedAt - MAX_CLOCK_DIFFERENCE)) {
+                .anyMatch(wait -> wait.resource().equals(lease.resource())
+                        && wait.since() < requestedAt - MAX_CLOCK_DIFFERENCE)) {
             count("out of order");
         }
         Long last = lastToken.put(lease.resource(), lease.token().value());
@@ -132,7 +133,8 @@ final class HistoryChecker {
         }
         Lease other = holders.put(lease.resource(), lease);
         if (other != null && !other.token().equals(lease.token())) {
-            reportUnlessExcused(occurredFaults.allowsTwoHolders(), "two holders", "two holders: " + other + " and " + lease);
+            reportUnlessExcused(
+                    occurredFaults.allowsTwoHolders(), "two holders", "two holders: " + other + " and " + lease);
         }
         return false;
     }

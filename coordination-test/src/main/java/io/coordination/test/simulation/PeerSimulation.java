@@ -99,7 +99,8 @@ public final class PeerSimulation {
             checker.check();
         }
         if (unserved > 0) {
-            throw new SimulationViolation(unserved + " waiters were not served within " + HEALED_TIME / GRANT + " lease lengths after the faults had stopped");
+            throw new SimulationViolation(unserved + " waiters were not served within " + HEALED_TIME / GRANT
+                    + " lease lengths after the faults had stopped");
         }
         runUntil(agenda.now() + DRAINED_TIME);
         nodes.running.values().forEach(PeerSimulation::requireNothingLeft);
@@ -107,7 +108,8 @@ public final class PeerSimulation {
 
     private static void requireNothingLeft(SimulatedProcess process) {
         if (!process.locks.locks().isEmpty() || process.member.claims() > 0 || process.member.records() > 0) {
-            throw new SimulationViolation(process + " has leftover state: " + process.locks.locks() + ", " + process.member.claims() + " claims, " + process.member.records() + " records");
+            throw new SimulationViolation(process + " has leftover state: " + process.locks.locks() + ", "
+                    + process.member.claims() + " claims, " + process.member.records() + " records");
         }
     }
 

@@ -109,7 +109,8 @@ final class SimulatedFaults {
             return;
         }
         checker.count("started twice");
-        checker.occurredFaults.twoLiveProcessesOfAVoter |= process.group.voters().contains(node);
+        checker.occurredFaults.twoLiveProcessesOfAVoter |=
+                process.group.voters().contains(node);
         checker.log("%s keeps running while another process with its node id starts", process);
         nodes.older.put(node, process);
         nodes.start(node);
@@ -163,7 +164,8 @@ final class SimulatedFaults {
     }
 
     private void step(@Nullable SimulatedProcess process) {
-        boolean standsStill = process != null && (!process.machine.canAct() || process.machine.wasClockStopped(RECENT_WINDOW));
+        boolean standsStill =
+                process != null && (!process.machine.canAct() || process.machine.wasClockStopped(RECENT_WINDOW));
         if (process != null && (!standsStill || allowsBothClockFaults())) {
             checker.count("clock steps");
             process.machine.setWallOffset(nodes.wallOffset());

@@ -82,8 +82,9 @@ class AssertLockedTests {
     void failsIfNoLockIsAcquired() {
         assertThatThrownBy(() -> other.assertLocked("seat", 12, () -> {}))
                 .isInstanceOf(AssertionError.class)
-                .hasMessage(
-                        "Expected the call to take the lock \"seat\" [12], but it took none." + " An annotated method takes its lock only when it is called on a bean of the" + " application, from outside that bean.");
+                .hasMessage("Expected the call to take the lock \"seat\" [12], but it took none."
+                        + " An annotated method takes its lock only when it is called on a bean of the"
+                        + " application, from outside that bean.");
     }
 
     @Test
@@ -103,7 +104,8 @@ class AssertLockedTests {
                 SEAT,
                 lease -> assertThatThrownBy(() -> other.assertLocked("seat", 12, () -> sell(SEAT)))
                         .isInstanceOf(AssertionError.class)
-                        .hasMessage("Expected the call to take the lock \"seat\" [12], but it took none: the" + " application already held it before the call."));
+                        .hasMessage("Expected the call to take the lock \"seat\" [12], but it took none: the"
+                                + " application already held it before the call."));
     }
 
     @Test
@@ -112,8 +114,8 @@ class AssertLockedTests {
                     Object leaked = locks.acquire(SEAT);
                 }))
                 .isInstanceOf(AssertionError.class)
-                .hasMessageStartingWith(
-                        "Expected the call to release the lock \"seat\" [12], but the application" + " still holds it.");
+                .hasMessageStartingWith("Expected the call to release the lock \"seat\" [12], but the application"
+                        + " still holds it.");
     }
 
     @Test
@@ -143,7 +145,9 @@ class AssertLockedTests {
                 SEAT,
                 lease -> assertThatThrownBy(() -> other.holds("seat", 12))
                         .isInstanceOf(IllegalStateException.class)
-                        .hasMessage("The application holds the lock \"seat\" [12] and does not release it, so the" + " other instance cannot hold it. Let the other instance hold the lock before" + " the application requests it, or take it away."));
+                        .hasMessage("The application holds the lock \"seat\" [12] and does not release it, so the"
+                                + " other instance cannot hold it. Let the other instance hold the lock before"
+                                + " the application requests it, or take it away."));
     }
 
     @Test
@@ -152,7 +156,9 @@ class AssertLockedTests {
                 Resource.of("seat", "13"),
                 lease -> assertThatThrownBy(() -> other.takesAway("seat", 12))
                         .isInstanceOf(IllegalStateException.class)
-                        .hasMessage(
-                                "The application does not hold the lock \"seat\" [12], so the other" + " instance cannot take it away. The application holds \"seat\" [13]." + " Take it away while the method runs: from code that the method calls," + " or on another thread."));
+                        .hasMessage("The application does not hold the lock \"seat\" [12], so the other"
+                                + " instance cannot take it away. The application holds \"seat\" [13]."
+                                + " Take it away while the method runs: from code that the method calls,"
+                                + " or on another thread."));
     }
 }

@@ -17,13 +17,14 @@ import org.junit.jupiter.api.Test;
 class LeaderElsewhereTests {
 
     private final CompetingLeaseStore arbiter = new CompetingLeaseStore(Monitor.DEFAULT_TIMEOUT);
-    private final DistributedLockManager locks =
-            FailFastInvocationHandler.decorate(new LockManagerBuilder().store(arbiter).build(), arbiter);
+    private final DistributedLockManager locks = FailFastInvocationHandler.decorate(
+            new LockManagerBuilder().store(arbiter).build(), arbiter);
     private final InstanceCoordinator coordinator = new CoordinatorBuilder(new ProcessId("application", 1), locks)
             .group("expiry", GroupSettings.defaults())
             .group("reports", GroupSettings.defaults().withMayLead(false))
             .build();
-    private final OtherInstance other = new OtherInstance(arbiter, new TakenLocks(Monitor.DEFAULT_TIMEOUT), () -> coordinator);
+    private final OtherInstance other =
+            new OtherInstance(arbiter, new TakenLocks(Monitor.DEFAULT_TIMEOUT), () -> coordinator);
 
     @BeforeEach
     void start() {

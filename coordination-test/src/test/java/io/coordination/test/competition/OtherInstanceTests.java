@@ -57,8 +57,7 @@ class OtherInstanceTests {
     }
 
     @Test
-    void waiterSeesFinalActionOfUntilAsked(
-            DistributedLockManager locks, OtherInstance other) throws Exception {
+    void waiterSeesFinalActionOfUntilAsked(DistributedLockManager locks, OtherInstance other) throws Exception {
         AtomicInteger seats = new AtomicInteger(1);
         other.holds("report", 11).untilAsked(() -> seats.set(0));
         assertThat(seats).hasValue(1);

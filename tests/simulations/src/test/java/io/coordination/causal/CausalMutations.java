@@ -14,7 +14,8 @@ final class CausalMutations {
     static final String NOT_CLOSED = "the set of discarded messages is not causally closed";
 
     private static final String OUT_OF_ORDER = ".* after a message that it happened before";
-    private static final String MISSING = ".* has not handled message .*|.* was always present, but does not receive .*";
+    private static final String MISSING =
+            ".* has not handled message .*|.* was always present, but does not receive .*";
     private static final String CONFIRMED = ".* received confirmation that message .*";
 
     private CausalMutations() {}
@@ -34,7 +35,9 @@ final class CausalMutations {
                         Mutant.of(Arrivals.class, "number <= log.delivered() || log.has(number)", "false")),
                 new Mutation(
                         "a restarted process is mistaken for its predecessor",
-                        ".*The number of handled messages must not exceed the number of delivered" + " messages.*|.* cannot publish .*|.* that does not exist.*|.* has not handled" + " .*|.* although it has already handled it",
+                        ".*The number of handled messages must not exceed the number of delivered"
+                                + " messages.*|.* cannot publish .*|.* that does not exist.*|.* has not handled"
+                                + " .*|.* although it has already handled it",
                         Mutant.of(
                                         Arrivals.class,
                                         "sender = message.id().sender()",
@@ -83,7 +86,9 @@ final class CausalMutations {
                                 "deliveredByAll(SenderLog log) {",
                                 "$0 if (true) return log.delivered();")),
                 new Mutation(
-                        NOT_CLOSED, MISSING, Mutant.of(KnownProcesses.class, "!remote.digestContains(log.sender)", "false")),
+                        NOT_CLOSED,
+                        MISSING,
+                        Mutant.of(KnownProcesses.class, "!remote.digestContains(log.sender)", "false")),
                 new Mutation(
                         "no process reports progress on behalf of others",
                         CONFIRMED,

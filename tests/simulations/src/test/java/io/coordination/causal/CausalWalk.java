@@ -172,7 +172,8 @@ final class CausalWalk {
         links.leave(process.end);
         running.remove(process.self.nodeId());
         // Workers have no links to each other.
-        werePartitioned |= running.values().stream().noneMatch(candidate -> !candidate.end.isWorker && candidate.isJoined());
+        werePartitioned |=
+                running.values().stream().noneMatch(candidate -> !candidate.end.isWorker && candidate.isJoined());
     }
 
     private void freeze(WalkProcess process) {

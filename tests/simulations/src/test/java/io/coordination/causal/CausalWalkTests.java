@@ -51,8 +51,8 @@ class CausalWalkTests {
         System.out.println("causal walks: " + seeds + " seeds, " + counts);
         if (seeds > 1) {
             assertThat(perThousand(counts, seeds))
-                    .allSatisfy(
-                            (event, count) -> assertThat(count).as(event).isGreaterThan(MIN_COUNTS.getOrDefault(event, 0L)));
+                    .allSatisfy((event, count) ->
+                            assertThat(count).as(event).isGreaterThan(MIN_COUNTS.getOrDefault(event, 0L)));
             assertThat(counts).containsKeys(MIN_COUNTS.keySet().toArray(String[]::new));
         }
     }

@@ -66,7 +66,9 @@ final class Confirmation {
         }
         linked.forEach(candidate -> check(candidate, id));
         if (walk.changes == changes) {
-            indirectlyLinked.stream().filter(candidate -> isIndirectlyLinked(candidate.process)).forEach(candidate -> check(candidate, id));
+            indirectlyLinked.stream()
+                    .filter(candidate -> isIndirectlyLinked(candidate.process))
+                    .forEach(candidate -> check(candidate, id));
         }
     }
 
@@ -78,8 +80,9 @@ final class Confirmation {
         walk.count("confirmations checked");
         boolean holds = guarantee == Guarantee.HANDLED ? process.hasHandled(message) : process.hasReceived(id);
         if (!holds) {
-            walk.problem(
-                    publisher.self + " received confirmation that message " + message + " is " + guarantee + ", but " + process.self + " has not reached that state: " + publisher.synchronizer.status().members());
+            walk.problem(publisher.self + " received confirmation that message " + message + " is " + guarantee
+                    + ", but " + process.self + " has not reached that state: "
+                    + publisher.synchronizer.status().members());
         }
     }
 }

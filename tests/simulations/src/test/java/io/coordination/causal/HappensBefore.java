@@ -48,7 +48,8 @@ final class HappensBefore {
     void publishDeferred(int message, long publishedAt) {
         Message deferred = messages.get(message);
         BitSet knownMessages = knownTo(deferred.sender);
-        messages.set(message, new Message(deferred.sender, deferred.topic, publishedAt, (BitSet) knownMessages.clone()));
+        messages.set(
+                message, new Message(deferred.sender, deferred.topic, publishedAt, (BitSet) knownMessages.clone()));
         knownMessages.set(message);
     }
 

@@ -65,7 +65,8 @@ class HostileMemberTests {
         Instance first = cluster.start("one");
         Instance second = cluster.start("two", Subscriber.of("honest", String.class, message -> {}));
         Instance hostile = cluster.start("liar");
-        RandomMessages messages = new RandomMessages(new SplittableRandom(seed), List.of(first.self, second.self, hostile.self));
+        RandomMessages messages =
+                new RandomMessages(new SplittableRandom(seed), List.of(first.self, second.self, hostile.self));
         for (int i = 0; i < MESSAGES; i++) {
             Instance victim = i % 2 == 0 ? first : second;
             victim.end.inject(hostile.self, SyncWriter.write(hostile.self, messages.next(victim.self)));
@@ -75,7 +76,9 @@ class HostileMemberTests {
         for (Instance victim : List.of(first, second)) {
             long before = cluster.links.messages;
             cluster.pass(TIMEOUT);
-            assertThat(cluster.links.messages - before).as("messages, seed " + seed).isLessThan(2_000);
+            assertThat(cluster.links.messages - before)
+                    .as("messages, seed " + seed)
+                    .isLessThan(2_000);
             check(victim, seed);
         }
     }

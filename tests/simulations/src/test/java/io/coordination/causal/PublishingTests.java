@@ -167,9 +167,11 @@ class PublishingTests {
         Instance publisher = cluster.start("one");
         Instance other = cluster.start("other", slow());
         if (guarantee == Guarantee.DELIVERED) {
-            cluster.links.extraLoss = (from, to, body) -> to.equals(other.self) && body.bytes()[0] == SyncWriter.PUBLISHED;
+            cluster.links.extraLoss =
+                    (from, to, body) -> to.equals(other.self) && body.bytes()[0] == SyncWriter.PUBLISHED;
         }
-        CompletableFuture<MessageId> confirmed = publisher.synchronizer
+        CompletableFuture<MessageId> confirmed = publisher
+                .synchronizer
                 .publish(
                         "topic",
                         "text",
@@ -209,7 +211,8 @@ class PublishingTests {
         Instance publisher = cluster.create("one", builder -> builder);
         isFailing = false;
         publisher.subscribe(slow());
-        CompletableFuture<MessageId> early = publisher.synchronizer
+        CompletableFuture<MessageId> early = publisher
+                .synchronizer
                 .publish("topic", "early", PublishOptions.defaults().withGuarantee(Guarantee.HANDLED))
                 .toCompletableFuture();
         assertThat(early).isNotDone();

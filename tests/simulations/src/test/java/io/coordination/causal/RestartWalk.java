@@ -97,7 +97,8 @@ final class RestartWalk {
         for (String other : running.keySet()) {
             cluster.links.cut(node, other);
             Object unused = cluster.time.at(
-                    cluster.time.now().nanos() + random.nextInt(LINK_MILLIS) * MILLIS, () -> cluster.links.restore(node, other));
+                    cluster.time.now().nanos() + random.nextInt(LINK_MILLIS) * MILLIS,
+                    () -> cluster.links.restore(node, other));
         }
         UnaryOperator<SynchronizerBuilder> slow = builder -> builder.workers(
                 task -> cluster.time.at(cluster.time.now().nanos() + random.nextInt(HANDLER_MILLIS) * MILLIS, task));
@@ -119,7 +120,8 @@ final class RestartWalk {
     private void stop(String node) {
         Instance instance = running.remove(node).instance;
         Signal signal = Signal.values()[random.nextInt(Signal.values().length)];
-        cluster.links.extraLoss = (from, to, body) -> signal == Signal.END_OF_LINK && body.bytes()[0] == StopNotice.STOPPED;
+        cluster.links.extraLoss =
+                (from, to, body) -> signal == Signal.END_OF_LINK && body.bytes()[0] == StopNotice.STOPPED;
         instance.synchronizer.close();
         cluster.pass(Duration.ofMillis(2));
         if (signal == Signal.MESSAGE) {

@@ -48,7 +48,9 @@ class SubscriberTests {
         instances.pass(Duration.ofSeconds(2));
         assertThat(handled).containsExactly("first 1", "first 2", "first 3", "first 4", "first 5", "second 1");
         long startMillis = millis.get(0);
-        assertThat(millis).containsExactly(startMillis, startMillis + 100, startMillis + 300, startMillis + 600, startMillis + 900);
+        assertThat(millis)
+                .containsExactly(
+                        startMillis, startMillis + 100, startMillis + 300, startMillis + 600, startMillis + 900);
         assertThat(one.deadLetters).isEmpty();
     }
 

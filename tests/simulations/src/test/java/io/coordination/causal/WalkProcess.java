@@ -237,7 +237,8 @@ final class WalkProcess implements MessageObserver {
             boolean isHandledElsewhere =
                     reader(message) == orders && walk.running().stream().anyMatch(each -> each.hasHandled(message));
             if (isHandledElsewhere && isPresent() && !walk.mayHaveMissedMessages()) {
-                walk.problem(self + " was always present, but does not receive message " + message + " of " + range.sender());
+                walk.problem(self + " was always present, but does not receive message " + message + " of "
+                        + range.sender());
             }
         }
     }

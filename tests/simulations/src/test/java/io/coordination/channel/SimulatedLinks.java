@@ -44,7 +44,8 @@ public final class SimulatedLinks {
     /** Whether an end without links reports that it is alone. */
     public boolean reportsAlone;
 
-    public SimulatedLinks(VirtualTime time, SplittableRandom random, double loss, double duplication, double backpressureRate) {
+    public SimulatedLinks(
+            VirtualTime time, SplittableRandom random, double loss, double duplication, double backpressureRate) {
         this.time = time;
         this.random = random;
         this.loss = loss;
@@ -96,11 +97,13 @@ public final class SimulatedLinks {
                 .filter(other -> other != end && areLinked(end, other))
                 .toList();
         leave(end);
-        wereLinked.forEach(other -> other.notifyChange(end, MemberState.GONE, LinkRefusedException.shutdownOf(end.process)));
+        wereLinked.forEach(
+                other -> other.notifyChange(end, MemberState.GONE, LinkRefusedException.shutdownOf(end.process)));
     }
 
     public void cut(String first, String other) {
-        if (!first.equals(other) && cut.putIfAbsent(key(first, other), time.now().nanos()) == null) {
+        if (!first.equals(other)
+                && cut.putIfAbsent(key(first, other), time.now().nanos()) == null) {
             wereCut = true;
             notifyBoth(first, other, MemberState.SUSPECTED);
         }
@@ -134,7 +137,8 @@ public final class SimulatedLinks {
     }
 
     private boolean isOpen(End first, End other) {
-        return !(first.isWorker && other.isWorker) && !cut.containsKey(key(first.process.nodeId(), other.process.nodeId()));
+        return !(first.isWorker && other.isWorker)
+                && !cut.containsKey(key(first.process.nodeId(), other.process.nodeId()));
     }
 
     /** Returns whether every message that was sent over an existing link arrives exactly once. */

@@ -62,6 +62,9 @@ class DeadlockWalkTests {
                 new Mutation(
                         "only a new long wait starts a round",
                         "a deadlock was not broken",
-                        Mutant.of(DeadlockDetector.class, "ownWaits.isEmpty() ? Alarm.NEVER : now + ROUND_INTERVAL", "Alarm.NEVER")));
+                        Mutant.of(
+                                DeadlockDetector.class,
+                                "ownWaits.isEmpty() ? Alarm.NEVER : now + ROUND_INTERVAL",
+                                "Alarm.NEVER")));
     }
 }

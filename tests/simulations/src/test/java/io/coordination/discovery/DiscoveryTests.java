@@ -91,7 +91,8 @@ class DiscoveryTests {
             cluster.start("copy-" + i);
         }
         cluster.advance(10_000);
-        assertThat(cluster.running).allSatisfy(instance -> assertThat(present(instance)).hasSize(23));
+        assertThat(cluster.running)
+                .allSatisfy(instance -> assertThat(present(instance)).hasSize(23));
         long before = cluster.statements;
         cluster.advance(25_000);
         assertThat(cluster.statements - before).isBetween(50L, 250L);

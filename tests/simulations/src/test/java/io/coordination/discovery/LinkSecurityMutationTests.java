@@ -47,7 +47,10 @@ class LinkSecurityMutationTests {
                         LinkSecurityTests::forgedFramesDoNotKeepDeadInstanceAlive),
                 mutation(
                         "a downgrade",
-                        Mutant.of(type("channel.Handshake"), "remoteGreeting.fields().containsKey(Greeting.TLS)", "false"),
+                        Mutant.of(
+                                type("channel.Handshake"),
+                                "remoteGreeting.fields().containsKey(Greeting.TLS)",
+                                "false"),
                         LinkSecurityTests::newInstancesRefuseDowngradeToLegacyCipher),
                 mutation(
                         "instances with another secret",

@@ -100,7 +100,8 @@ class LinkSecurityTests {
         cluster.advance(20_000);
 
         assertThat(a.discovery.channel().counts().opened()).isGreaterThan(1);
-        assertThat(cluster.running).allSatisfy(instance -> assertThat(instance.received).isSubsetOf(published));
+        assertThat(cluster.running)
+                .allSatisfy(instance -> assertThat(instance.received).isSubsetOf(published));
         cluster.assertAllMessagesDelivered();
     }
 
@@ -251,8 +252,7 @@ class LinkSecurityTests {
         "false, true, , presents its certificate only",
         "false, true, true, "
     })
-    void release02InstanceLinksOnlyIfAllowed(
-            boolean hasSecret, boolean hasCertificates, Boolean legacy, String problem)
+    void release02InstanceLinksOnlyIfAllowed(boolean hasSecret, boolean hasCertificates, Boolean legacy, String problem)
             throws GeneralSecurityException {
         SSLContext unused = SSLContext.getDefault();
         cluster.security =

@@ -87,7 +87,8 @@ final class SimulatedCluster {
 
     /** Publishes from each instance, and asserts that all instances receive every message within a second. */
     void assertAllMessagesDelivered() {
-        List<String> published = running.stream().map(SimulatedInstance::publish).toList();
+        List<String> published =
+                running.stream().map(SimulatedInstance::publish).toList();
         advance(1_000);
         for (SimulatedInstance instance : running) {
             assertThat(instance.received)

@@ -53,7 +53,10 @@ class DurableWalkTests {
                 new Mutation(
                         "a lease is measured from the response",
                         withoutLease,
-                        Mutant.of(Dispatcher.class, "Math.min(now + TIME_SLICE, polledAt + LEASE - MARGIN)", "now + TIME_SLICE")),
+                        Mutant.of(
+                                Dispatcher.class,
+                                "Math.min(now + TIME_SLICE, polledAt + LEASE - MARGIN)",
+                                "now + TIME_SLICE")),
                 new Mutation(
                         "a claimed key is kept indefinitely",
                         withoutLease,

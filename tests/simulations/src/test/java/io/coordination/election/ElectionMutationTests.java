@@ -44,7 +44,10 @@ class ElectionMutationTests {
                         new Mutation(
                                 "reports of an earlier leader are accepted",
                                 ".* shows a leader of term .* after term .*",
-                                Mutant.of(GroupView.class, "leaderTerm < term || leaderTerm == term &&", "leaderTerm == term &&")),
+                                Mutant.of(
+                                        GroupView.class,
+                                        "leaderTerm < term || leaderTerm == term &&",
+                                        "leaderTerm == term &&")),
                         Weakness.NONE),
                 Arguments.of(
                         new Mutation(

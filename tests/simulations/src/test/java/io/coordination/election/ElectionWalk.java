@@ -173,7 +173,8 @@ final class ElectionWalk {
         int highest =
                 running.values().stream().mapToInt(each -> each.priority).max().orElseThrow();
         if (preference == Preference.PRIORITY && currentLeader.priority < highest) {
-            throw violation(currentLeader.self + " leads with priority " + currentLeader.priority + " although the highest priority is " + highest);
+            throw violation(currentLeader.self + " leads with priority " + currentLeader.priority
+                    + " although the highest priority is " + highest);
         }
         long before = links.messages;
         advance(60_000);

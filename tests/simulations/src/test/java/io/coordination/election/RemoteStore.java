@@ -23,7 +23,12 @@ final class RemoteStore implements LeaseStore {
     private final SplittableRandom random;
     private final BooleanSupplier isCut;
 
-    RemoteStore(LeaseStore store, VirtualTime time, PausingTime processTime, SplittableRandom random, BooleanSupplier isCut) {
+    RemoteStore(
+            LeaseStore store,
+            VirtualTime time,
+            PausingTime processTime,
+            SplittableRandom random,
+            BooleanSupplier isCut) {
         this.store = store;
         this.time = time;
         this.processTime = processTime;

@@ -180,7 +180,9 @@ final class BoxOfficeInstance {
                     .expired(evening.time.now().nanos())
                     .forEach((seat, reservation) -> locks.acquireAsync(seat(seat), SEAT.withWaitAtMost(Duration.ZERO))
                             .thenAccept(lease -> evening.transaction(
-                                    this, () -> releaseReservation(seat, reservation, lease), failure -> lease.close())));
+                                    this,
+                                    () -> releaseReservation(seat, reservation, lease),
+                                    failure -> lease.close())));
         }
         time.at(time.now().nanos() + Duration.ofSeconds(1).toNanos(), this::expire);
     }

@@ -101,7 +101,8 @@ final class BoxOfficeSimulation {
     }
 
     private void start(String node) {
-        BoxOfficeInstance box = new BoxOfficeInstance(new ProcessId(node, incarnations.merge(node, 1L, Long::sum)), this);
+        BoxOfficeInstance box =
+                new BoxOfficeInstance(new ProcessId(node, incarnations.merge(node, 1L, Long::sum)), this);
         log(box.self + " starts");
         running.put(node, box);
         links.connect(box.endpoint);
@@ -158,12 +159,14 @@ final class BoxOfficeSimulation {
         });
         reportedOutcomes.forEach((order, isSold) -> {
             if (isSold != sold.containsKey(order)) {
-                reportProblem("the buyer of " + order + " was wrongly notified of " + (isSold ? "a sale" : "a refusal"));
+                reportProblem(
+                        "the buyer of " + order + " was wrongly notified of " + (isSold ? "a sale" : "a refusal"));
             }
         });
         for (BoxOfficeInstance box : running.values()) {
             if (!box.receivedSales.containsAll(published)) {
-                reportProblem(box.self + " received " + box.receivedSales + ", which does not include all of " + published + ": " + box.progress());
+                reportProblem(box.self + " received " + box.receivedSales + ", which does not include all of "
+                        + published + ": " + box.progress());
             }
             if (!box.isIdle()) {
                 reportProblem(box.self + " still holds a lock or runs an operation");

@@ -27,8 +27,8 @@ final class Purchase {
     private final Lease lease;
     private final boolean isDeclined;
     private final CompletableFuture<String> done = new CompletableFuture<>();
-    private final Queue<Runnable> steps =
-            new ArrayDeque<>(List.of(this::checkAvailability, this::reserve, this::pay, this::recordPayment, this::issue));
+    private final Queue<Runnable> steps = new ArrayDeque<>(
+            List.of(this::checkAvailability, this::reserve, this::pay, this::recordPayment, this::issue));
 
     Purchase(BoxOfficeSimulation evening, BoxOfficeInstance box, int seat, String order, Lease lease) {
         this.evening = evening;

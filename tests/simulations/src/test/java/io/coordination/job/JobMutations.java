@@ -24,7 +24,8 @@ final class JobMutations {
     private JobMutations() {}
 
     static Stream<Mutation> all() {
-        return Stream.of(claimMutations(), crashMutations(), tickMutations(), reportMutations()).flatMap(mutations -> mutations);
+        return Stream.of(claimMutations(), crashMutations(), tickMutations(), reportMutations())
+                .flatMap(mutations -> mutations);
     }
 
     /** Kept separate, because no job in a dense walk is idle for a minute. */
@@ -141,7 +142,9 @@ final class JobMutations {
                                 "JobTick.Cause.CATCH_UP) { return false;",
                                 "JobTick.Cause.CATCH_UP) { return true;")),
                 new Mutation(
-                        "a lingering lock cancels the next tick", LOST, Mutant.of(LocalRun.class, "&& !mayBeLeftOver", "")));
+                        "a lingering lock cancels the next tick",
+                        LOST,
+                        Mutant.of(LocalRun.class, "&& !mayBeLeftOver", "")));
     }
 
     private static Stream<Mutation> tickMutations() {

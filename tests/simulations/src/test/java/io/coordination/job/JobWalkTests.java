@@ -30,7 +30,10 @@ class JobWalkTests {
      */
     private static final Mutant RARE_REFRESH = Boolean.getBoolean("walk.refresh")
             ? Mutant.NONE
-            : Mutant.of(JobWorker.class, "now.nanos() + REFRESH_INTERVAL_NANOS", "now.nanos() + 288 * REFRESH_INTERVAL_NANOS");
+            : Mutant.of(
+                    JobWorker.class,
+                    "now.nanos() + REFRESH_INTERVAL_NANOS",
+                    "now.nanos() + 288 * REFRESH_INTERVAL_NANOS");
 
     @Test
     void ticksOfAYearRunOnceExceptForCrashRetries() {

@@ -48,7 +48,8 @@ record Scenario(
         WalkJob daily = WalkJob.cron("daily", eachDayAt(2 * HOUR + 30 * MINUTE), "0 30 2 * * *");
         WalkJob hourly = WalkJob.cron("hourly", every(HOUR, 370 * DAY), "0 0 * * * *");
         // The two expressions share 14:00, and also 03:00 on the day when daylight saving time starts
-        WalkJob twoSchedules = WalkJob.cron("two", eachDayAt(2 * HOUR, 3 * HOUR, 14 * HOUR), "0 0 2,14 * * *", "0 0 3,14 * * *");
+        WalkJob twoSchedules =
+                WalkJob.cron("two", eachDayAt(2 * HOUR, 3 * HOUR, 14 * HOUR), "0 0 2,14 * * *", "0 0 3,14 * * *");
         WalkJob rate = WalkJob.rate(Duration.ofHours(17));
         WalkJob delay = WalkJob.delay(Duration.ofHours(19), Duration.ofMinutes(1));
         List<WalkJob> jobs = List.of(

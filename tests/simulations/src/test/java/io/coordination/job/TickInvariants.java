@@ -60,7 +60,8 @@ final class TickInvariants {
         Attempt previous = stored;
         if (previous != null && !previous.claim.isSameAs(running)) {
             world.require(running == null, "a claim replaces another claim", previous);
-            world.require(!previous.hasStarted || previous.recorded != null, "a run is missing from the history", previous);
+            world.require(
+                    !previous.hasStarted || previous.recorded != null, "a run is missing from the history", previous);
             history.closed();
             occupiedUntil = world.now();
         }
@@ -116,8 +117,8 @@ final class TickInvariants {
 
     private void recorded(Machine writer, JobRun run) {
         Attempt attempt = attemptsOf(run.tick()).stream()
-                .filter(candidate ->
-                        candidate.claim.startedAt().equals(run.startedAt()) && candidate.machine.name.equals(run.instance()))
+                .filter(candidate -> candidate.claim.startedAt().equals(run.startedAt())
+                        && candidate.machine.name.equals(run.instance()))
                 .findAny()
                 .orElse(null);
         lastRecorded = attempt;

@@ -77,7 +77,8 @@ final class Invariants {
                     !intent.hasRollback() || intent.hasId() || step.operationId == null,
                     "a repeated rollback may undo a later call",
                     step);
-            step.isLateEffectKept |= !intent.hasRollback() && begunIn(attempt).stream().anyMatch(this::isCalledAgain);
+            step.isLateEffectKept |=
+                    !intent.hasRollback() && begunIn(attempt).stream().anyMatch(this::isCalledAgain);
         }
     }
 
@@ -135,7 +136,10 @@ final class Invariants {
     void committed(WalkStep step) {
         step.effects++;
         if (step.hasBegun()) {
-            require(step.outer == null ? step.isKept : step.recoveries == 0, "a transaction commits after an abort", step);
+            require(
+                    step.outer == null ? step.isKept : step.recoveries == 0,
+                    "a transaction commits after an abort",
+                    step);
         }
     }
 
@@ -178,7 +182,10 @@ final class Invariants {
                     step);
             for (WalkStep other : begunIn(attempt)) {
                 boolean isLater = other.id.compareTo(context.attemptId()) > 0;
-                require(!isLater || !needsRollback(other) || other.rollbacks > 0, "a step is undone out of order", step);
+                require(
+                        !isLater || !needsRollback(other) || other.rollbacks > 0,
+                        "a step is undone out of order",
+                        step);
             }
         }
     }
@@ -197,7 +204,8 @@ final class Invariants {
     WalkStep unsettled(Set<String> stuck) {
         return steps.values().stream()
                 .filter(step -> needsRollback(step) && !stuck.contains(step.id))
-                .filter(step -> step.undoneEffects < (step.instance.tasks.isDead || step.isLateEffectKept ? 0 : step.effects))
+                .filter(step ->
+                        step.undoneEffects < (step.instance.tasks.isDead || step.isLateEffectKept ? 0 : step.effects))
                 .findFirst()
                 .orElse(null);
     }

@@ -75,11 +75,15 @@ final class JournalMutations {
                 new Mutation(
                         "an owner deletes a step whose rollback has failed",
                         LOST,
-                        Mutant.of(Attempt.class, "!pendingRollbacks.isEmpty() && verdict != Verdict.FORGOTTEN", "false")),
+                        Mutant.of(
+                                Attempt.class, "!pendingRollbacks.isEmpty() && verdict != Verdict.FORGOTTEN", "false")),
                 new Mutation(
                         "an owner deletes an attempt that is in doubt",
                         LOST + "|an id has succeeded twice",
-                        Mutant.of(Attempt.class, "if (isInDoubt || !pendingRollbacks", "if (!isInDoubt && !pendingRollbacks")),
+                        Mutant.of(
+                                Attempt.class,
+                                "if (isInDoubt || !pendingRollbacks",
+                                "if (!isInDoubt && !pendingRollbacks")),
                 new Mutation(
                         "an owner does not retry closing an attempt",
                         LOST + "|an attempt stays open",

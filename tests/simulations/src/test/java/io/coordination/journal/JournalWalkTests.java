@@ -41,7 +41,8 @@ class JournalWalkTests {
     @Test
     void everyStepEndsUpKeptUndoneOrStuck() {
         Long selectedSeed = Long.getLong("walk.seed");
-        Map<String, Integer> counts = walk(selectedSeed == null ? LongStream.range(0, SEEDS) : LongStream.of(selectedSeed));
+        Map<String, Integer> counts =
+                walk(selectedSeed == null ? LongStream.range(0, SEEDS) : LongStream.of(selectedSeed));
         if (selectedSeed != null) {
             System.out.println(trace(selectedSeed));
             return;

@@ -187,7 +187,8 @@ final class SimulatedInstance implements TimeSource, Scheduler, OperationSurroun
 
     @Override
     public Transactions transactions() {
-        return onCompletion -> transaction.get() == null ? null : transaction.get().join(onCompletion);
+        return onCompletion ->
+                transaction.get() == null ? null : transaction.get().join(onCompletion);
     }
 
     @Override

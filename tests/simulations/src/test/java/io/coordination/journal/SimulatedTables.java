@@ -177,7 +177,9 @@ final class SimulatedTables {
         Map<String, String> owners = new LinkedHashMap<>();
         rows.forEach((id, row) -> {
             String rowOwner = row.progress.owner();
-            if (row.progress.state() == state && row.dueAt <= time.now() && (rowOwner.equals(owner) || !isAlive(rowOwner))) {
+            if (row.progress.state() == state
+                    && row.dueAt <= time.now()
+                    && (rowOwner.equals(owner) || !isAlive(rowOwner))) {
                 owners.put(id, rowOwner);
             }
         });

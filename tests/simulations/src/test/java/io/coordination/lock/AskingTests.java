@@ -54,7 +54,9 @@ class AskingTests extends LockScript {
 
         lock.acquire(ONCE, HOLDER, now());
         lock.answered(
-                takeSingle(Effect.Acquire.class).request(), new AcquireAnswer.Busy(Duration.ofSeconds(5), "them"), now());
+                takeSingle(Effect.Acquire.class).request(),
+                new AcquireAnswer.Busy(Duration.ofSeconds(5), "them"),
+                now());
         assertThat(takeSingle(Effect.Refuse.class).refusal())
                 .isEqualTo(new Refusal(LockNotAcquiredException.Reason.BUSY, "them", null, null, null));
     }

@@ -56,7 +56,8 @@ class BatchWalkTests {
                 new Mutation(
                         "calls for one lock overtake each other",
                         "two calls for one lock.*",
-                        Mutant.of(CallQueue.class, "if (previous == null)", "if (previous == null || previous.isSent)")),
+                        Mutant.of(
+                                CallQueue.class, "if (previous == null)", "if (previous == null || previous.isSent)")),
                 new Mutation(
                         "a late renewal is dropped",
                         "a successful renewal does not count",

@@ -99,7 +99,8 @@ class DeadlockTests {
         locks.run(B, held -> {
             callers.add(blocked("victim", () -> locks.call(A, OPTIONS, first -> acquireAndRelease(B))));
             callers.add(blocked(
-                    "behind", () -> locks.call(account(2), OPTIONS, first -> locks.call(A, shortWait, second -> "done"))));
+                    "behind",
+                    () -> locks.call(account(2), OPTIONS, first -> locks.call(A, shortWait, second -> "done"))));
             acquireAndRelease(A);
         });
 
@@ -239,7 +240,8 @@ class DeadlockTests {
         return locks.call(resource, OPTIONS, lease -> "done");
     }
 
-    private String acquireBothWithoutFrame(Resource first, CompletableFuture<Void> proceed, Resource second) throws InterruptedException {
+    private String acquireBothWithoutFrame(Resource first, CompletableFuture<Void> proceed, Resource second)
+            throws InterruptedException {
         try (Lease lease = locks.acquire(first)) {
             proceed.join();
             return acquireAndRelease(second);

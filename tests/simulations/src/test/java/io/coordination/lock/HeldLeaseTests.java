@@ -159,7 +159,9 @@ class HeldLeaseTests extends LockScript {
         assertThat(effects).as("no further failure has occurred").isEmpty();
         millis += LEASE.toMillis() / 12;
         lock.tick(now());
-        assertThat(takeSingle(Effect.AtRisk.class).cause()).as("a missing response has no cause").isNull();
+        assertThat(takeSingle(Effect.AtRisk.class).cause())
+                .as("a missing response has no cause")
+                .isNull();
 
         lock.renewalAnswered(renewal, new RenewAnswer.Renewed(renewal.sentAt(), false), now());
         assertThat(grant.state()).isEqualTo(LeaseState.HELD);
@@ -218,7 +220,9 @@ class HeldLeaseTests extends LockScript {
         assertThat(grant.closeHandle()).isFalse();
         assertThat(grant.closeHandle()).isTrue();
         assertThat(grant.openHandle()).isFalse();
-        assertThat(grant.openHandle()).as("a failed attempt does not open a handle").isFalse();
+        assertThat(grant.openHandle())
+                .as("a failed attempt does not open a handle")
+                .isFalse();
     }
 
     private Tenure tenure(long micros, boolean othersMayWait) {

@@ -32,7 +32,9 @@ class LocalLeaseStoreTests {
 
         release(HOLDER);
         time.advance(Duration.ofMillis(100));
-        assertThat(acquire(LATER)).as("reserved for the earlier waiter").isEqualTo(busyFor(RESERVATION.minusMillis(100)));
+        assertThat(acquire(LATER))
+                .as("reserved for the earlier waiter")
+                .isEqualTo(busyFor(RESERVATION.minusMillis(100)));
     }
 
     @Test
@@ -131,7 +133,9 @@ class LocalLeaseStoreTests {
 
         acquire(SEAT, HOLDER);
 
-        assertThat(store.size()).as("the held, the awaited and the new resource").isEqualTo(3);
+        assertThat(store.size())
+                .as("the held, the awaited and the new resource")
+                .isEqualTo(3);
         assertThat(acquire(held, LATER)).isInstanceOf(AcquireAnswer.Busy.class);
         assertThat(acquire(awaited, LATER)).isInstanceOf(AcquireAnswer.Busy.class);
         assertThat(acquire(awaited, EARLIER)).isInstanceOf(AcquireAnswer.Granted.class);

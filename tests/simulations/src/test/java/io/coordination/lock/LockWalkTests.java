@@ -29,7 +29,9 @@ class LockWalkTests {
     void noInterleavingBreaksTheRules() {
         Long singleSeed = Long.getLong("walk.seed");
         Map<String, Integer> counts = new TreeMap<>();
-        for (long seed = singleSeed == null ? 0 : singleSeed; seed < (singleSeed == null ? SEEDS : singleSeed + 1); seed++) {
+        for (long seed = singleSeed == null ? 0 : singleSeed;
+                seed < (singleSeed == null ? SEEDS : singleSeed + 1);
+                seed++) {
             try {
                 new Walk(seed, counts, false).run();
             } catch (RuntimeException violation) {

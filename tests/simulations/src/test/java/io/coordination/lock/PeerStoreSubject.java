@@ -70,7 +70,8 @@ public class PeerStoreSubject {
 
     @Operation
     public void release(@Param(name = "ticket") int ticket, @Param(name = "resource") int resource) {
-        ReleaseAnswer unused = callAndAwait(reply -> store.release(RESOURCES.get(resource), TICKETS.get(ticket), reply));
+        ReleaseAnswer unused =
+                callAndAwait(reply -> store.release(RESOURCES.get(resource), TICKETS.get(ticket), reply));
     }
 
     /** Returns the state that this voter would report to a recovering voter. */

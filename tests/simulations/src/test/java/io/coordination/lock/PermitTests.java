@@ -83,8 +83,9 @@ class PermitTests {
 
     @Test
     void releaseOfAnyPermitServesWaiterImmediately() {
-        List<Lease> held =
-                IntStream.range(0, 1_000).mapToObj(i -> acquire(remote, THOUSAND)).toList();
+        List<Lease> held = IntStream.range(0, 1_000)
+                .mapToObj(i -> acquire(remote, THOUSAND))
+                .toList();
         CompletableFuture<Lease> waiting = local.acquireAsync(EXPORTS, THOUSAND);
 
         held.get(777).close();

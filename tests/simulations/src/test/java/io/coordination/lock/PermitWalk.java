@@ -78,7 +78,9 @@ final class PermitWalk {
         } else if (choice < 90) {
             nodeCalls.stream().filter(Call::holds).findFirst().ifPresent(call -> call.lease.close());
         } else if (choice < 98) {
-            count("cancellations", nodeCalls.get(random.nextInt(nodeCalls.size())).result.cancel(false));
+            count(
+                    "cancellations",
+                    nodeCalls.get(random.nextInt(nodeCalls.size())).result.cancel(false));
         } else {
             node.crash();
         }
@@ -113,7 +115,9 @@ final class PermitWalk {
                         .anyMatch(number ->
                                 new Permit(LOCK, number, limit).resource().equals(lease.resource())),
                 "a caller got a permit beyond its limit");
-        require(lease.remaining().compareTo(call.options.lease()) <= 0, "a caller got a longer lease than it requested");
+        require(
+                lease.remaining().compareTo(call.options.lease()) <= 0,
+                "a caller got a longer lease than it requested");
         call.lease = lease;
         if (call.options.permits() > 1) {
             require(

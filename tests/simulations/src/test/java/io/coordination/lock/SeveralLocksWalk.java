@@ -86,7 +86,8 @@ final class SeveralLocksWalk {
         for (int i = 0;
                 !calls.isEmpty()
                         || !instances.stream()
-                                .allMatch(candidate -> candidate.locks().whenIdle().isDone());
+                                .allMatch(candidate ->
+                                        candidate.locks().whenIdle().isDone());
                 i++) {
             require(i < STEPS, "a call or a lock remains");
             step();
@@ -168,11 +169,12 @@ final class SeveralLocksWalk {
             this.deadline = wait.isZero() ? Long.MAX_VALUE : time.nanos() + wait.toNanos();
             LockOptions options =
                     OPTIONS.withWaitAtMost(wait).withMinimumHold(STEP.multipliedBy(random.nextInt(2) * 20L));
-            this.result = AsyncGroupAcquisition.acquire(LockSet.of(keys, options), Map.of(), time, (resource, resourceOptions) -> {
-                CompletableFuture<Lease> response = instance.locks().acquireAsync(resource, resourceOptions);
-                requests.add(new Request(resource, response));
-                return response;
-            });
+            this.result = AsyncGroupAcquisition.acquire(
+                    LockSet.of(keys, options), Map.of(), time, (resource, resourceOptions) -> {
+                        CompletableFuture<Lease> response = instance.locks().acquireAsync(resource, resourceOptions);
+                        requests.add(new Request(resource, response));
+                        return response;
+                    });
         }
 
         List<Lease> leases() {
@@ -211,13 +213,17 @@ final class SeveralLocksWalk {
                 require(!isKept, "a failed call keeps a lock");
             }
             if (!leases().isEmpty()) {
-                count("released after " + result.handle((lease, failure) -> failure.getClass().getSimpleName()).join());
+                count("released after "
+                        + result.handle((lease, failure) -> failure.getClass().getSimpleName())
+                                .join());
             }
         }
 
         private boolean work(Lease groupLease) {
             require(groupLease.byResource().keySet().equals(Set.copyOf(keys)), "a call runs without one of its keys");
-            require(hadLoss == (groupLease.state() == LeaseState.LOST), "losing one lease does not mark the whole group as lost");
+            require(
+                    hadLoss == (groupLease.state() == LeaseState.LOST),
+                    "losing one lease does not mark the whole group as lost");
             if (stepsWorked++ == 0 && !hadLoss) {
                 groupLease.byResource().forEach((key, lease) -> {
                     Long previous = lastTokens.put(key, lease.token().value());
@@ -227,7 +233,12 @@ final class SeveralLocksWalk {
             if (stepsWorked < workSteps) {
                 return false;
             }
-            count(hadLoss ? "lost during work" : groupLease.byResource().size() > 1 ? "completed with several keys" : "completed with one key");
+            count(
+                    hadLoss
+                            ? "lost during work"
+                            : groupLease.byResource().size() > 1
+                                    ? "completed with several keys"
+                                    : "completed with one key");
             groupLease.close();
             return true;
         }

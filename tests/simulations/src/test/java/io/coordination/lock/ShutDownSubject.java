@@ -63,7 +63,8 @@ public class ShutDownSubject {
         CompletableFuture<Void> shutdownFuture = shutdown;
         boolean isAnyHeld = IntStream.range(0, THREADS).anyMatch(thread -> held[thread] != null);
         if (shutdownFuture != null && shutdownFuture.isDone() == isAnyHeld) {
-            throw new IllegalStateException(isAnyHeld ? "the shutdown completed while a lease is held" : "the shutdown never completed");
+            throw new IllegalStateException(
+                    isAnyHeld ? "the shutdown completed while a lease is held" : "the shutdown never completed");
         }
     }
 }

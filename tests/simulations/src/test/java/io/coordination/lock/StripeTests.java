@@ -33,7 +33,10 @@ class StripeTests {
             release(acquire(seat(i)));
         }
 
-        assertThat(retainedResources()).hasSize(Stripe.MAX_LINGERING).contains(seat(999)).doesNotContain(seat(0));
+        assertThat(retainedResources())
+                .hasSize(Stripe.MAX_LINGERING)
+                .contains(seat(999))
+                .doesNotContain(seat(0));
         assertThat(stripe.timers.size()).isLessThanOrEqualTo(Stripe.MAX_LINGERING);
         assertThat(counters.whenIdle()).as("no resource is in use").isCompleted();
     }

@@ -176,8 +176,8 @@ class StripedLockManagerTests {
         assertThatThrownBy(failed::join)
                 .cause()
                 .hasMessage("own")
-                .satisfies(
-                        failure -> assertThat(failure.getSuppressed()).singleElement().isInstanceOf(LeaseLostException.class));
+                .satisfies(failure ->
+                        assertThat(failure.getSuppressed()).singleElement().isInstanceOf(LeaseLostException.class));
     }
 
     @Test
@@ -214,7 +214,9 @@ class StripedLockManagerTests {
 
         outerFrame.close();
         assertThat(locks.tryAcquire(SEAT, ONCE)).as("its frame is closed").isEmpty();
-        assertThat(locks.tryAcquire(middle, ONCE)).as("the middle frame is open").isPresent();
+        assertThat(locks.tryAcquire(middle, ONCE))
+                .as("the middle frame is open")
+                .isPresent();
         middleFrame.close();
         assertThat(locks.tryAcquire(middle, ONCE)).isEmpty();
         assertThat(locks.current()).containsSame(inner);

@@ -187,7 +187,10 @@ final class Walk {
 
     private void log(String text, @Nullable Object... arguments) {
         if (trace != null) {
-            trace.append(tick).append("  ").append(String.format(text, arguments)).append('\n');
+            trace.append(tick)
+                    .append("  ")
+                    .append(String.format(text, arguments))
+                    .append('\n');
         }
     }
 

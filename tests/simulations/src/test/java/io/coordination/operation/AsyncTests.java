@@ -82,8 +82,8 @@ class AsyncTests {
                 throw new IllegalStateException("callbacks are not supported");
             }
         };
-        assertThatThrownBy(() ->
-                        ops.executor.execute(returns(brokenStage).withRollback(undo -> ops.log.add("undone " + undo.body()))))
+        assertThatThrownBy(() -> ops.executor.execute(
+                        returns(brokenStage).withRollback(undo -> ops.log.add("undone " + undo.body()))))
                 .hasMessage("callbacks are not supported");
         assertThat(ops.log).containsExactly("undone FAILED");
         assertThat(ops.executor.execute(ops.logging("next"))).isTrue();

@@ -62,13 +62,14 @@ class CallbackTests {
     @Test
     void callbackCanWaitForOperationThatEndedWithIt() throws Exception {
         ops.occupy();
-        OperationHandle<Boolean> first = ops.executor.submit(ops.logging("first").withId("first"));
+        OperationHandle<Boolean> first =
+                ops.executor.submit(ops.logging("first").withId("first"));
         OperationHandle<Boolean> second =
                 ops.executor.submit(ops.logging("second").withId("second").dependsOn("first"));
         CompletableFuture<Boolean> secondCallback = second.result().exceptionally(skipped -> false);
         CompletableFuture<Boolean> firstCallback = first.result()
-                .exceptionally(
-                        cancelled -> secondCallback.join() || second.settled().join().outcome() != OperationOutcome.SKIPPED);
+                .exceptionally(cancelled ->
+                        secondCallback.join() || second.settled().join().outcome() != OperationOutcome.SKIPPED);
         first.cancel("changed my mind");
         assertThat(get(firstCallback)).isFalse();
     }
@@ -108,8 +109,8 @@ class CallbackTests {
 
     @Test
     void callbacksDoNotBlockTheTimer() throws Exception {
-        OperationHandle<String> handle =
-                ops.submitAndAwaitEntry(Operation.of("stuck", context -> ops.blockUntilReleased()).withTimeout(SECOND));
+        OperationHandle<String> handle = ops.submitAndAwaitEntry(
+                Operation.of("stuck", context -> ops.blockUntilReleased()).withTimeout(SECOND));
         // The operation's futures are not aware of stages that depend on several futures.
         CompletableFuture<?> all = CompletableFuture.allOf(handle.result(), handle.settled());
         CompletableFuture<?> any = CompletableFuture.anyOf(handle.result()).whenComplete((result, failure) -> block());

@@ -39,7 +39,8 @@ class CancellationTests {
     @Test
     void cancelledQueuedOperationNeverStarts() throws Exception {
         ops.occupy();
-        OperationHandle<?> queued = ops.executor.submit(ops.logging("queued").withRollback(undo -> ops.log.add("undone")));
+        OperationHandle<?> queued =
+                ops.executor.submit(ops.logging("queued").withRollback(undo -> ops.log.add("undone")));
         OperationHandle<?> waiting = ops.executor.submit(ops.logging("waiting").dependsOn("occupies"));
         assertThat(queued.cancel("changed my mind")).isTrue();
         assertThat(waiting.cancel("changed my mind")).isTrue();
@@ -54,8 +55,9 @@ class CancellationTests {
 
     @Test
     void runningOperationIsRolledBackAfterItsBodyEnds() throws Exception {
-        OperationHandle<String> handle = ops.submitAndAwaitEntry(Operation.of("running", context -> ops.blockUntilReleased())
-                .withRollback(undo -> ops.log.add("undone " + undo.reason() + " " + undo.result())));
+        OperationHandle<String> handle =
+                ops.submitAndAwaitEntry(Operation.of("running", context -> ops.blockUntilReleased())
+                        .withRollback(undo -> ops.log.add("undone " + undo.reason() + " " + undo.result())));
         assertThat(handle.cancel("changed my mind")).isTrue();
         assertThat(handle.cancel("again")).isFalse();
         assertThatThrownBy(handle::await).isInstanceOf(OperationCancelledException.class);
@@ -89,7 +91,8 @@ class CancellationTests {
 
     @Test
     void onlyCancellingTheResultCancelsTheOperation() throws Exception {
-        OperationHandle<String> handle = ops.submitAndAwaitEntry(Operation.of("running", context -> ops.waitForInterrupt()));
+        OperationHandle<String> handle =
+                ops.submitAndAwaitEntry(Operation.of("running", context -> ops.waitForInterrupt()));
         assertThat(handle.settled().cancel(true)).isFalse();
         assertThat(handle.result().cancel(false)).isTrue();
         assertThatThrownBy(handle::await)
@@ -174,7 +177,8 @@ class CancellationTests {
     @Test
     void cancelQueuedCancelsWholeQueue() throws Exception {
         OperationHandle<String> running = ops.occupy();
-        OperationHandle<?> critical = ops.executor.submit(ops.logging("critical").withPriority(Priority.CRITICAL));
+        OperationHandle<?> critical =
+                ops.executor.submit(ops.logging("critical").withPriority(Priority.CRITICAL));
         ops.executor.submit(ops.logging("waiting").dependsOn("occupies"));
         assertThat(ops.executor.cancelQueued("changed my mind")).isEqualTo(2);
         assertNeverStarted(critical);
@@ -209,7 +213,8 @@ class CancellationTests {
             boolean wasCancelled = handle.cancel("races");
             OperationReport report = report(handle);
             cancelled += wasCancelled ? 1 : 0;
-            assertThat(report.outcome()).isEqualTo(wasCancelled ? OperationOutcome.CANCELLED : OperationOutcome.SUCCEEDED);
+            assertThat(report.outcome())
+                    .isEqualTo(wasCancelled ? OperationOutcome.CANCELLED : OperationOutcome.SUCCEEDED);
             assertThat(report.late()).isEqualTo(wasCancelled);
             assertThat(handle.result().isCompletedExceptionally()).isEqualTo(wasCancelled);
         }

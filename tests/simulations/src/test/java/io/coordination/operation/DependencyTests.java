@@ -71,9 +71,10 @@ class DependencyTests {
 
     @Test
     void successDependentDoesNotWaitForStuckBody() throws Exception {
-        OperationHandle<String> stubborn = ops.submitAndAwaitEntry(Operation.of("stubborn", context -> ops.blockUntilReleased())
-                .withId("stubborn")
-                .withTimeout(Duration.ofSeconds(1)));
+        OperationHandle<String> stubborn =
+                ops.submitAndAwaitEntry(Operation.of("stubborn", context -> ops.blockUntilReleased())
+                        .withId("stubborn")
+                        .withTimeout(Duration.ofSeconds(1)));
         OperationHandle<Boolean> onEnd =
                 ops.executor.submit(ops.logging("on end").dependsOn(List.of(Dependency.onEndOf("stubborn"))));
         OperationHandle<Boolean> onSuccess =

@@ -75,10 +75,13 @@ public class HandleSubject {
     public void eachHandleCompletesAndSettlesOnce() {
         int expectedSettled = (running.state() == OperationState.SETTLED ? 1 : 0)
                 + (queued.state() == OperationState.SETTLED ? 1 : 0);
-        int expectedResults = (running.result().isDone() ? 1 : 0) + (queued.result().isDone() ? 1 : 0);
-        if (settled.get() != expectedSettled || completedResults.get() != expectedResults || expectedResults < expectedSettled) {
-            throw new IllegalStateException(
-                    "settled " + settled + " times, expected " + expectedSettled + "; completed " + completedResults + " results, expected " + expectedResults);
+        int expectedResults =
+                (running.result().isDone() ? 1 : 0) + (queued.result().isDone() ? 1 : 0);
+        if (settled.get() != expectedSettled
+                || completedResults.get() != expectedResults
+                || expectedResults < expectedSettled) {
+            throw new IllegalStateException("settled " + settled + " times, expected " + expectedSettled
+                    + "; completed " + completedResults + " results, expected " + expectedResults);
         }
     }
 }

@@ -82,7 +82,8 @@ class NestedInRollbackTests {
     @Test
     void rollbackBeforeRetryCanRunOperations() throws Exception {
         OperationHandle<Integer> outer = ops.executor.submit(Operation.of("outer", context -> {
-                    context.execute(ops.logging("step").withRollback(undo -> ops.executor.execute(ops.logging("undo step"))));
+                    context.execute(
+                            ops.logging("step").withRollback(undo -> ops.executor.execute(ops.logging("undo step"))));
                     if (context.attempt() == 1) {
                         throw new IllegalStateException("first attempt");
                     }

@@ -119,7 +119,8 @@ class NestingTests {
             context.execute(ops.logging("nested").withKey("k"));
             return ops.blockUntilReleased();
         }));
-        OperationHandle<Boolean> other = ops.executor.submit(ops.logging("other").withKey("k"));
+        OperationHandle<Boolean> other =
+                ops.executor.submit(ops.logging("other").withKey("k"));
         assertThat(ops.executor.submit(ops.logging("free")).await()).isTrue();
         assertThat(other.state()).isEqualTo(OperationState.QUEUED);
         ops.release();
@@ -134,7 +135,8 @@ class NestingTests {
             context.execute(ops.logging("nested").withId("nested"));
             return ops.blockUntilReleased();
         }));
-        OperationHandle<Boolean> after = ops.executor.submit(ops.logging("after").dependsOn("nested"));
+        OperationHandle<Boolean> after =
+                ops.executor.submit(ops.logging("after").dependsOn("nested"));
         assertThat(after.state()).isEqualTo(OperationState.WAITING);
         ops.release();
         assertThat(outer.await()).isEqualTo("late");
@@ -149,7 +151,8 @@ class NestingTests {
             ops.blockUntilReleased();
             throw new IllegalStateException("late");
         }));
-        OperationHandle<Boolean> after = ops.executor.submit(ops.logging("after").dependsOn("nested"));
+        OperationHandle<Boolean> after =
+                ops.executor.submit(ops.logging("after").dependsOn("nested"));
         ops.release();
         assertThatThrownBy(outer::await).hasMessage("late");
         assertThatThrownBy(after::await).isInstanceOf(DependencyFailedException.class);
@@ -228,8 +231,9 @@ class NestingTests {
     @Test
     void interruptOfLenderDoesNotReachBorrower() throws Exception {
         OperationHandle<String> lender = ops.submitAndAwaitEntry(Operation.<String>of("lender", context -> {
-                    OperationHandle<String> awaited = ops.executor.submit(
-                            Operation.of("awaited", inside -> ops.blockUntilReleased()).withTimeout(null));
+                    OperationHandle<String> awaited =
+                            ops.executor.submit(Operation.of("awaited", inside -> ops.blockUntilReleased())
+                                    .withTimeout(null));
                     String result = awaited.await();
                     ops.log.add(
                             result + " interrupted " + Thread.currentThread().isInterrupted());

@@ -31,7 +31,8 @@ class ObserversTests {
     private void awaitEvent(String prefix) throws InterruptedException {
         while (List.copyOf(events).stream().noneMatch(event -> event.startsWith(prefix))) {
             if (Thread.interrupted()) {
-                throw new InterruptedException("Expected an event starting with \"" + prefix + "\", but received " + events);
+                throw new InterruptedException(
+                        "Expected an event starting with \"" + prefix + "\", but received " + events);
             }
             Thread.onSpinWait();
         }
@@ -91,10 +92,12 @@ class ObserversTests {
     @Test
     void observersAreNotifiedOnceInOrder() throws Exception {
         ops = new OperationsUnderTest(new OperationExecutorBuilder().observer(new RecordingObserver()));
-        OperationHandle<String> stubborn = ops.submitAndAwaitEntry(Operation.of("stubborn", context -> ops.blockUntilReleased())
-                .withTimeout(Duration.ofSeconds(1))
-                .withRollback(undo -> ops.log.add("undone")));
-        OperationHandle<Boolean> queued = ops.executor.submit(ops.logging("queued").withPriority(Priority.HIGH));
+        OperationHandle<String> stubborn =
+                ops.submitAndAwaitEntry(Operation.of("stubborn", context -> ops.blockUntilReleased())
+                        .withTimeout(Duration.ofSeconds(1))
+                        .withRollback(undo -> ops.log.add("undone")));
+        OperationHandle<Boolean> queued =
+                ops.executor.submit(ops.logging("queued").withPriority(Priority.HIGH));
         OperationHandle<Boolean> cancelled = ops.executor.submit(ops.logging("cancelled"));
         cancelled.cancel("not wanted");
         assertThatThrownBy(() -> ops.executor.submit(ops.logging("refused").dependsOn("nobody")))
@@ -237,8 +240,9 @@ class ObserversTests {
     void stallIsReportedDespiteUnusableFreeSlots() throws Exception {
         ops = new OperationsUnderTest(
                 new OperationExecutorBuilder().concurrency(3).observer(new RecordingObserver()));
-        ops.submitAndAwaitEntry(
-                Operation.of("holds", context -> ops.blockUntilReleased()).withKey("k").withTimeout(null));
+        ops.submitAndAwaitEntry(Operation.of("holds", context -> ops.blockUntilReleased())
+                .withKey("k")
+                .withTimeout(null));
         ops.executor.submit(ops.logging("wants").withKey("k"));
         ops.time.advance(Duration.ofSeconds(59));
         assertThat(events).containsExactly("started holds MEDIUM PT0S");

@@ -164,13 +164,14 @@ class OperationLeaseTests {
 
     @Test
     void minimumHoldOfExpiredLeaseDoesNotBlockRollback() throws Exception {
-        OperationHandle<String> handle = ops.submitAndAwaitEntry(Operation.of("pauses", context -> ops.waitForInterrupt())
-                .withLock(
-                        SEAT,
-                        OPTIONS.withRenew(false)
-                                .withMinimumHold(Duration.ofHours(1))
-                                .withWaitAtMost(Duration.ZERO))
-                .withRollback(undo -> ops.log.add("undone")));
+        OperationHandle<String> handle =
+                ops.submitAndAwaitEntry(Operation.of("pauses", context -> ops.waitForInterrupt())
+                        .withLock(
+                                SEAT,
+                                OPTIONS.withRenew(false)
+                                        .withMinimumHold(Duration.ofHours(1))
+                                        .withWaitAtMost(Duration.ZERO))
+                        .withRollback(undo -> ops.log.add("undone")));
         time.advance(Duration.ofSeconds(5));
         assertThatThrownBy(handle::await).isInstanceOf(LeaseLostException.class);
         assertThat(report(handle).rollbackFailed()).isFalse();
@@ -213,8 +214,8 @@ class OperationLeaseTests {
 
     @Test
     void stuckBodyKeepsItsLeaseAfterExecutorCloses() throws Exception {
-        OperationHandle<String> handle =
-                ops.submitAndAwaitEntry(Operation.of("stays", context -> ops.blockUntilReleased()).withLock(SEAT, OPTIONS));
+        OperationHandle<String> handle = ops.submitAndAwaitEntry(
+                Operation.of("stays", context -> ops.blockUntilReleased()).withLock(SEAT, OPTIONS));
         ops.executor.close();
         assertThat(report(handle).body()).isEqualTo(BodyOutcome.STILL_RUNNING);
         assertThat(locks.locks()).hasSize(1);

@@ -163,7 +163,9 @@ class OperationsInTransactionTests {
         transaction.commit(() -> {
             OperationHandle<Boolean> first =
                     ops.executor.start(ops.logging("first").withKey("account"));
-            assertThat(ops.executor.start(ops.logging("next").withKey("account")).state())
+            assertThat(ops.executor
+                            .start(ops.logging("next").withKey("account"))
+                            .state())
                     .isEqualTo(OperationState.SETTLED);
             assertThat(first.state()).isEqualTo(OperationState.RUNNING);
         });

@@ -61,7 +61,8 @@ class QueueAdmissionTests {
         executor.submit(named("b"));
         assertRefused(named("c"), Reason.QUEUE_FULL);
         assertThatThrownBy(() -> executor.submit(named("c")))
-                .hasMessageContaining("is full: it holds 3 operations, with 1 of its places reserved for critical operations.");
+                .hasMessageContaining(
+                        "is full: it holds 3 operations, with 1 of its places reserved for critical operations.");
         OperationHandle<?> critical = executor.submit(named("critical").withPriority(Priority.CRITICAL));
         assertRefused(named("more critical").withPriority(Priority.CRITICAL), Reason.QUEUE_FULL);
         assertThat(executor.counts().remaining()).isZero();
@@ -171,7 +172,8 @@ class QueueAdmissionTests {
             submissions.add(submission);
         }
         proceed.countDown();
-        assertThat(submissions.get(0).get(30, TimeUnit.SECONDS)).isSameAs(submissions.get(1).get(30, TimeUnit.SECONDS));
+        assertThat(submissions.get(0).get(30, TimeUnit.SECONDS))
+                .isSameAs(submissions.get(1).get(30, TimeUnit.SECONDS));
         assertThat(submissions.get(0).join().await()).isTrue();
         assertThat(log).containsExactly("queued", "same");
     }

@@ -100,7 +100,9 @@ class QueueTests {
         ops = new OperationsUnderTest(new OperationExecutorBuilder().remember(10, HOUR));
         report(ops.executor.submit(ops.logging("first").withId("first")));
         ops.time.advance(HOUR);
-        assertThat(ops.executor.submit(ops.logging("in time").dependsOn("first")).await())
+        assertThat(ops.executor
+                        .submit(ops.logging("in time").dependsOn("first"))
+                        .await())
                 .isTrue();
         ops.time.advance(Duration.ofNanos(1));
         assertReason(ops.logging("too late").dependsOn("first"), Reason.UNKNOWN_DEPENDENCY);
@@ -125,7 +127,8 @@ class QueueTests {
         OperationHandle<Boolean> first = ops.executor.submit(ops.logging("first"));
         report(first);
         OperationHandle<String> second = ops.occupy();
-        OperationHandle<Boolean> after = ops.executor.submit(ops.logging("after").dependsOn(first.id(), second.id()));
+        OperationHandle<Boolean> after =
+                ops.executor.submit(ops.logging("after").dependsOn(first.id(), second.id()));
         ops.release();
         assertThat(after.await()).isTrue();
         assertThat(ops.executor
@@ -186,7 +189,8 @@ class QueueTests {
                 .whenFull(WhenFull.EVICT_LOWEST));
         ops.occupy();
         OperationHandle<?> high = ops.executor.submit(ops.logging("high").withPriority(Priority.HIGH));
-        OperationHandle<?> critical = ops.executor.submit(ops.logging("critical").withPriority(Priority.CRITICAL));
+        OperationHandle<?> critical =
+                ops.executor.submit(ops.logging("critical").withPriority(Priority.CRITICAL));
         assertThat(report(high).outcome()).isEqualTo(OperationOutcome.EVICTED);
         assertReason(ops.logging("also critical").withPriority(Priority.CRITICAL), Reason.QUEUE_FULL);
         assertThat(critical.state()).isEqualTo(OperationState.QUEUED);
@@ -195,7 +199,8 @@ class QueueTests {
     @Test
     void batchHonorsTheDuplicatePolicyOfEachOperation() throws Exception {
         ops.occupy();
-        OperationHandle<Boolean> first = ops.executor.submit(ops.logging("first").withId("x"));
+        OperationHandle<Boolean> first =
+                ops.executor.submit(ops.logging("first").withId("x"));
         List<OperationHandle<?>> handles = ops.executor.submitAll(List.of(
                 ops.logging("joins").withId("x").withOptions(o -> o.withWhenDuplicate(WhenDuplicate.JOIN)),
                 ops.logging("after").dependsOn("x")));

@@ -71,8 +71,8 @@ class ResultFutureTests {
     void waitersAreNotifiedWithoutRunningCallbacks() throws Exception {
         Queue<Runnable> callbacks = new ConcurrentLinkedQueue<>();
         ops = new OperationsUnderTest(new OperationExecutorBuilder().callbacks(callbacks::add));
-        OperationHandle<String> handle =
-                ops.submitAndAwaitEntry(Operation.of("slow", context -> ops.blockUntilReleased()).withTimeout(OperationsUnderTest.SECOND));
+        OperationHandle<String> handle = ops.submitAndAwaitEntry(
+                Operation.of("slow", context -> ops.blockUntilReleased()).withTimeout(OperationsUnderTest.SECOND));
         CompletableFuture<String> stage = handle.result().thenApply(result -> result);
         ops.time.advance(OperationsUnderTest.SECOND);
         assertThat(handle.result()).isCompletedExceptionally();

@@ -102,8 +102,8 @@ class RollbackTests {
                 .withRollback(undo -> ops.log.add("undo outer")));
         assertThatThrownBy(handle::await)
                 .hasMessage("broken")
-                .satisfies(
-                        failure -> assertThat(failure.getSuppressed()).hasExactlyElementsOfTypes(StackOverflowError.class));
+                .satisfies(failure ->
+                        assertThat(failure.getSuppressed()).hasExactlyElementsOfTypes(StackOverflowError.class));
         OperationReport report = report(handle);
         assertThat(report.rollbacks()).extracting(RollbackReport::name).containsExactly("outer", "c", "b", "a");
         assertThat(report.rollbacks())

@@ -77,9 +77,10 @@ class ShutDownTests {
     @Test
     void shutdownTimeoutCancelsAndUndoesOperations() throws Exception {
         ops = new OperationsUnderTest(new OperationExecutorBuilder().shutDownTimeout(SECOND));
-        OperationHandle<String> running = ops.submitAndAwaitEntry(Operation.of("running", context -> ops.waitForInterrupt())
-                .withTimeout(null)
-                .withRollback(context -> ops.log.add("undone " + context.reason())));
+        OperationHandle<String> running =
+                ops.submitAndAwaitEntry(Operation.of("running", context -> ops.waitForInterrupt())
+                        .withTimeout(null)
+                        .withRollback(context -> ops.log.add("undone " + context.reason())));
         CompletableFuture<?> terminated = ops.executor.shutDown();
         ops.time.advance(Duration.ofMillis(999));
         assertThat(running.result()).isNotDone();
@@ -95,7 +96,8 @@ class ShutDownTests {
         OperationHandle<String> running = ops.submitAndAwaitEntry(Operation.<String>of("running", context -> {
                     throw new IllegalStateException("broken");
                 })
-                .withRollback(undo -> ops.executor.execute(Operation.of("undoes", context -> ops.blockUntilReleased()))));
+                .withRollback(
+                        undo -> ops.executor.execute(Operation.of("undoes", context -> ops.blockUntilReleased()))));
         CompletableFuture<?> terminated = ops.executor.shutDown();
         ops.time.advance(SECOND);
         ops.release();
@@ -134,8 +136,9 @@ class ShutDownTests {
 
     @Test
     void closeUndoesBodiesThatRespondToInterrupts() throws Exception {
-        OperationHandle<String> running = ops.submitAndAwaitEntry(Operation.of("running", context -> ops.waitForInterrupt())
-                .withRollback(context -> ops.log.add("undone")));
+        OperationHandle<String> running =
+                ops.submitAndAwaitEntry(Operation.of("running", context -> ops.waitForInterrupt())
+                        .withRollback(context -> ops.log.add("undone")));
         OperationHandle<Boolean> critical =
                 ops.executor.submit(ops.logging("critical").withPriority(Priority.CRITICAL));
         ops.executor.close();
@@ -211,6 +214,7 @@ class ShutDownTests {
         ops.executor.close();
         ops.executor.shutDown().get(30, TimeUnit.SECONDS);
         assertThat(report(running)).isSameAs(report);
-        assertThatThrownBy(() -> ops.executor.execute(ops.logging("late"))).isInstanceOf(OperationRejectedException.class);
+        assertThatThrownBy(() -> ops.executor.execute(ops.logging("late")))
+                .isInstanceOf(OperationRejectedException.class);
     }
 }

@@ -126,10 +126,11 @@ class TimeoutTests {
         ops.time.advance(Duration.ofMillis(999));
         assertThat(thrown).isNotDone();
         ops.time.advance(Duration.ofMillis(1));
-        assertThat(thrown.get(30, TimeUnit.SECONDS)).isInstanceOfSatisfying(OperationTimeoutException.class, timeout -> {
-            assertThat(timeout.phase()).isEqualTo(Phase.QUEUED);
-            assertThat(timeout.elapsed()).isEqualTo(SECOND);
-        });
+        assertThat(thrown.get(30, TimeUnit.SECONDS))
+                .isInstanceOfSatisfying(OperationTimeoutException.class, timeout -> {
+                    assertThat(timeout.phase()).isEqualTo(Phase.QUEUED);
+                    assertThat(timeout.elapsed()).isEqualTo(SECOND);
+                });
         assertThat(ops.log).isEmpty();
     }
 
@@ -138,7 +139,8 @@ class TimeoutTests {
         ops.occupy();
         OperationHandle<Boolean> waiting = ops.executor.submit(
                 ops.logging("waiting").dependsOn("occupies").withOptions(options -> options.withQueueTimeout(SECOND)));
-        OperationHandle<Boolean> after = ops.executor.submit(ops.logging("after").dependsOn(waiting.id()));
+        OperationHandle<Boolean> after =
+                ops.executor.submit(ops.logging("after").dependsOn(waiting.id()));
         ops.time.advance(SECOND);
         assertThat(report(waiting).outcome()).isEqualTo(OperationOutcome.EXPIRED);
         assertThat(report(waiting).waited()).isEqualTo(SECOND);

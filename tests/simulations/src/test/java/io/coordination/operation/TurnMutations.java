@@ -97,7 +97,8 @@ final class TurnMutations {
                 new Mutation(
                         "a nested success is visible before the outer operation has finished",
                         ".* began before .*|.*did not succeed",
-                        Mutant.of(Turns.class, "turn.leave(); if (isAdopted(turn, ending))", "turn.leave(); if (false)")),
+                        Mutant.of(
+                                Turns.class, "turn.leave(); if (isAdopted(turn, ending))", "turn.leave(); if (false)")),
                 new Mutation(
                         "an operation waits for itself",
                         ".*never came to its end",
@@ -116,7 +117,10 @@ final class TurnMutations {
                 new Mutation(
                         "nested operations are not awaited",
                         ".+",
-                        Mutant.of(OperationRun.class, "turn.hasNested(other -> !other.awaitsTransaction)", "$0 && false")),
+                        Mutant.of(
+                                OperationRun.class,
+                                "turn.hasNested(other -> !other.awaitsTransaction)",
+                                "$0 && false")),
                 new Mutation(
                         "a late success replaces the reported outcome",
                         ".*was told .*, then .*",
@@ -134,7 +138,10 @@ final class TurnMutations {
                 new Mutation(
                         "a timeout aborts a commit",
                         ".*was TIMED_OUT during its commit",
-                        Mutant.of(OperationRun.class, "List<DueAction> tick(long now) {", "$0 isCommitting &= now < bodyDeadline;")),
+                        Mutant.of(
+                                OperationRun.class,
+                                "List<DueAction> tick(long now) {",
+                                "$0 isCommitting &= now < bodyDeadline;")),
                 new Mutation(
                         "a cancellation aborts a commit",
                         ".*was CANCELLED during its commit",

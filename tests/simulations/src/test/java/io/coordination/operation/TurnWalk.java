@@ -162,7 +162,8 @@ final class TurnWalk implements Effects {
             if (decision instanceof Admission.Refused refused) {
                 count("refused " + refused.reason());
                 log("refused %s %s", batch, refused.reason());
-                invariants.require(turns.registry.unstartedCount() == before, "a rejected submission changed the queue");
+                invariants.require(
+                        turns.registry.unstartedCount() == before, "a rejected submission changed the queue");
             } else {
                 invariants.require(!expectsCycle, "a cycle was accepted");
                 invariants.require(!expectsUnknown, "an unknown dependency was accepted");
@@ -190,8 +191,9 @@ final class TurnWalk implements Effects {
     }
 
     WalkOperation create(List<WalkOperation> batch, int depth, boolean inBatch) {
-        String id =
-                random.nextInt(8) == 0 && !all.isEmpty() ? all.get(random.nextInt(all.size())).id : "o" + (++idSequence);
+        String id = random.nextInt(8) == 0 && !all.isEmpty()
+                ? all.get(random.nextInt(all.size())).id
+                : "o" + (++idSequence);
         List<Dependency> dependencies = new ArrayList<>();
         for (int i = random.nextInt(5) == 0 ? 1 + random.nextInt(3) : 0; i > 0; i--) {
             String dependencyId = random.nextInt(30) == 0
@@ -201,7 +203,8 @@ final class TurnWalk implements Effects {
                             : all.isEmpty()
                                     ? "unknown"
                                     : all.get(all.size() - 1 - random.nextInt(Math.min(8, all.size()))).id;
-            dependencies.add(random.nextInt(3) == 0 ? Dependency.onEndOf(dependencyId) : Dependency.onSuccessOf(dependencyId));
+            dependencies.add(
+                    random.nextInt(3) == 0 ? Dependency.onEndOf(dependencyId) : Dependency.onSuccessOf(dependencyId));
         }
         OperationOptions options = OperationOptions.defaults()
                 .withPriority(List.of(Priority.values()).get(random.nextInt(4)))
@@ -479,8 +482,10 @@ final class TurnWalk implements Effects {
         }
         boolean commits = random.nextBoolean();
         count(commits ? "committed" : "rolled back");
-        agenda.add(
-                new Event(now + random.nextInt(20) * MILLISECOND, eventSequence++, () -> endTransaction(transaction, commits, continuation)));
+        agenda.add(new Event(
+                now + random.nextInt(20) * MILLISECOND,
+                eventSequence++,
+                () -> endTransaction(transaction, commits, continuation)));
         return true;
     }
 
@@ -551,7 +556,10 @@ final class TurnWalk implements Effects {
     private void beginCommit(WalkOperation operation) {
         if (!operation.hasNested(other -> !other.awaitsTransaction)) {
             operation.isCommitting = run(operation).beginCommit();
-            invariants.require(!operation.isCommitting || operation.notifications == 0, "%s commits after its caller was notified", operation);
+            invariants.require(
+                    !operation.isCommitting || operation.notifications == 0,
+                    "%s commits after its caller was notified",
+                    operation);
             count(operation.isCommitting ? "started commits" : "refused commits");
         }
     }
@@ -595,7 +603,8 @@ final class TurnWalk implements Effects {
         Throwable thrown = succeeds ? null : new IllegalStateException("body");
         perform(
                 operation,
-                step(moment -> lifecycle.bodyExited(operation, operation.attempt, true, "result", thrown, moment, this)));
+                step(moment ->
+                        lifecycle.bodyExited(operation, operation.attempt, true, "result", thrown, moment, this)));
     }
 
     private void nest(WalkOperation outer, WalkOperation template, boolean isAwaited) {
@@ -607,7 +616,8 @@ final class TurnWalk implements Effects {
         WalkOperation created = isNew ? template : create(List.of(), 3, false);
         boolean hasKey = created.key != null
                 && outer.transaction != null
-                && outer.transaction.stream().anyMatch(earlier -> earlier.awaitsTransactionEnd && created.key.equals(earlier.key));
+                && outer.transaction.stream()
+                        .anyMatch(earlier -> earlier.awaitsTransactionEnd && created.key.equals(earlier.key));
         WalkOperation nested = hasKey ? created.withoutKey() : created;
         Admission admission = step(moment -> {
             Admission decision = lifecycle.nest(nested, outer, moment, this);

@@ -20,7 +20,9 @@ class TurnWalkTests {
     void noHistoryViolatesTheRules() {
         Long fixedSeed = Long.getLong("walk.seed");
         Map<String, Integer> counts = new TreeMap<>();
-        for (long seed = fixedSeed == null ? 0 : fixedSeed; seed < (fixedSeed == null ? SEEDS : fixedSeed + 1); seed++) {
+        for (long seed = fixedSeed == null ? 0 : fixedSeed;
+                seed < (fixedSeed == null ? SEEDS : fixedSeed + 1);
+                seed++) {
             try {
                 new TurnWalk(seed, counts, false).run();
             } catch (RuntimeException violation) {

@@ -58,18 +58,19 @@ class UnresponsiveBodiesTests {
 
     private OperationHandle<String> submitUnresponsive(OperationOptions options) throws InterruptedException {
         CountDownLatch entered = new CountDownLatch(1);
-        OperationHandle<String> handle = executor.submit(Operation.of("stubborn", context -> blockUntilReleased(entered))
-                .withKey("k")
-                .withOptions(defaults -> options)
-                .withRollback(context -> log.add("undone " + context.reason() + " " + context.result())));
+        OperationHandle<String> handle =
+                executor.submit(Operation.of("stubborn", context -> blockUntilReleased(entered))
+                        .withKey("k")
+                        .withOptions(defaults -> options)
+                        .withRollback(context -> log.add("undone " + context.reason() + " " + context.result())));
         entered.await();
         return handle;
     }
 
     @Test
     void bodyIsAbandonedAfterGraceAndUndoneOnExit() throws Exception {
-        OperationHandle<String> handle =
-                submitUnresponsive(OperationOptions.defaults().withTimeout(SECOND).withCancelGrace(SECOND));
+        OperationHandle<String> handle = submitUnresponsive(
+                OperationOptions.defaults().withTimeout(SECOND).withCancelGrace(SECOND));
         OperationHandle<String> next = executor.submit(Operation.of("next", context -> "next"));
 
         time.advance(Duration.ofMillis(999));
@@ -251,7 +252,8 @@ class UnresponsiveBodiesTests {
     @Test
     void operationExpiresIfItsTurnDoesNotStartInTime() throws Exception {
         CountDownLatch entered = new CountDownLatch(1);
-        executor.submit(Operation.of("long", context -> blockUntilReleased(entered)).withTimeout(null));
+        executor.submit(
+                Operation.of("long", context -> blockUntilReleased(entered)).withTimeout(null));
         entered.await();
         OperationHandle<String> handle = executor.submit(Operation.of("queued", context -> "ran")
                 .withOptions(options -> options.withQueueTimeout(SECOND))
@@ -304,7 +306,8 @@ class UnresponsiveBodiesTests {
                     }
                 }));
         CountDownLatch entered = new CountDownLatch(1);
-        executor.submit(Operation.of("long", context -> blockUntilReleased(entered)).withTimeout(null));
+        executor.submit(
+                Operation.of("long", context -> blockUntilReleased(entered)).withTimeout(null));
         entered.await();
         executor.submit(Operation.of("queued", context -> "ran"));
         time.advance(Duration.ofSeconds(60));
@@ -315,7 +318,8 @@ class UnresponsiveBodiesTests {
     @Test
     void agingLetsLowPriorityOvertakeMuchLaterHigh() throws Exception {
         CountDownLatch entered = new CountDownLatch(1);
-        executor.submit(Operation.of("long", context -> blockUntilReleased(entered)).withTimeout(null));
+        executor.submit(
+                Operation.of("long", context -> blockUntilReleased(entered)).withTimeout(null));
         entered.await();
         List<OperationHandle<?>> handles = new ArrayList<>();
         handles.add(executor.submit(named("low").withPriority(Priority.LOW)));

@@ -40,7 +40,8 @@ final class WalkInvariants {
                     require(
                             isWithin(operation, other)
                                     || isWithin(other, operation)
-                                    || operation.joinedTransaction != null && operation.joinedTransaction == other.joinedTransaction,
+                                    || operation.joinedTransaction != null
+                                            && operation.joinedTransaction == other.joinedTransaction,
                             "two at a time have the key %s: %s, %s",
                             operation.key,
                             other,
@@ -48,10 +49,15 @@ final class WalkInvariants {
                 }
                 competitors.add(operation);
             }
-            require(!(operation.isBodyRunning && operation.undoing), "a rollback runs while its body is still running: %s", operation);
+            require(
+                    !(operation.isBodyRunning && operation.undoing),
+                    "a rollback runs while its body is still running: %s",
+                    operation);
         }
         require(slots <= walk.rules.concurrency(), "more run than there are slots");
-        require(nonCriticalSlots <= walk.rules.nonCriticalSlots(), "the slot for critical operations was taken by another one");
+        require(
+                nonCriticalSlots <= walk.rules.nonCriticalSlots(),
+                "the slot for critical operations was taken by another one");
         for (WalkOperation operation : walk.all) {
             if (operation.state == Turn.State.WAITING
                     && operation.outer == null
@@ -125,7 +131,9 @@ final class WalkInvariants {
      */
     private boolean mayComeBefore(WalkOperation first, WalkOperation other) {
         int level = first.priority.compareTo(other.priority);
-        if (walk.rules.agingNanos() == 0 || first.priority == Priority.CRITICAL || other.priority == Priority.CRITICAL) {
+        if (walk.rules.agingNanos() == 0
+                || first.priority == Priority.CRITICAL
+                || other.priority == Priority.CRITICAL) {
             return level < 0 || level == 0 && first.sequence < other.sequence;
         }
         long overtakes = first.submittedAt - other.submittedAt;
@@ -155,8 +163,14 @@ final class WalkInvariants {
 
     /** Checks that all prerequisites of an attempt have finished. */
     void checkAttempt(WalkOperation operation) {
-        require(!operation.isBodyRunning && !operation.undoing, "a body begins while it is already running: %s", operation);
-        require(operation.notifications == 0 && operation.settled == 0, "a body begins after its caller was told: %s", operation);
+        require(
+                !operation.isBodyRunning && !operation.undoing,
+                "a body begins while it is already running: %s",
+                operation);
+        require(
+                operation.notifications == 0 && operation.settled == 0,
+                "a body begins after its caller was told: %s",
+                operation);
         operation.prerequisites.forEach((dependency, other) -> {
             require(isFinishedFor(operation, other), "%s began before %s had finished", operation, other);
             boolean succeeded = other.hasSucceeded()
@@ -293,8 +307,9 @@ final class WalkInvariants {
     void checkCapacity(List<WalkOperation> batch) {
         require(walk.turns.registry.unstartedCount() <= walk.rules.capacity(), "more wait than there are places");
         boolean hasNonCritical = batch.stream()
-                .anyMatch(operation ->
-                        operation.requestedPriority != Priority.CRITICAL && operation.hasNotBegun() && operation.notifications == 0);
+                .anyMatch(operation -> operation.requestedPriority != Priority.CRITICAL
+                        && operation.hasNotBegun()
+                        && operation.notifications == 0);
         long competitors = walk.turns.registry.unstarted().stream()
                 .filter(turn -> ((WalkOperation) turn).requestedPriority != Priority.CRITICAL)
                 .count();
@@ -319,6 +334,8 @@ final class WalkInvariants {
         }
         require(walk.turns.registry.queue.keys() == 0, "a key is left taken");
         require(walk.turns.registry.active.isEmpty(), "an id is left in use");
-        require(walk.turns.registry.ended.size() <= walk.rules.maxRetainedIds(), "more ids are remembered than the limit allows");
+        require(
+                walk.turns.registry.ended.size() <= walk.rules.maxRetainedIds(),
+                "more ids are remembered than the limit allows");
     }
 }

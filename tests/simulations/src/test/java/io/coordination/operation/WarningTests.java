@@ -78,7 +78,8 @@ class WarningTests {
                 })
                 .withKey("anna")
                 .withTimeout(null));
-        OperationHandle<Boolean> second = ops.executor.submit(ops.logging("second").withKey(key));
+        OperationHandle<Boolean> second =
+                ops.executor.submit(ops.logging("second").withKey(key));
         ops.time.advance(time);
         release.countDown();
         OperationsUnderTest.report(second);

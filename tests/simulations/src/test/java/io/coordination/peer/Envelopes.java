@@ -77,7 +77,13 @@ final class Envelopes {
         if (message instanceof Queued original) {
             // Use one name for all holders, so that a blocked attempt is still refused immediately
             ProcessId holder = new ProcessId("holder", 1);
-            return new Queued(original.resource(), original.echo(), original.standing(), Duration.ZERO, holder, original.behindEarlier());
+            return new Queued(
+                    original.resource(),
+                    original.echo(),
+                    original.standing(),
+                    Duration.ZERO,
+                    holder,
+                    original.behindEarlier());
         }
         return message;
     }
@@ -132,7 +138,8 @@ final class Envelopes {
             Envelope original = all.get(number);
             known = number(new Envelope(
                     new ProcessId(
-                            name(original.from().nodeId(), renaming), original.from().incarnation()),
+                            name(original.from().nodeId(), renaming),
+                            original.from().incarnation()),
                     name(original.to(), renaming),
                     original.incarnation(),
                     original.fingerprint(),
@@ -145,7 +152,11 @@ final class Envelopes {
     private static PeerMessage renamed(PeerMessage message, int renaming) {
         if (message instanceof Grant original) {
             return new Grant(
-                    original.resource(), original.echo(), renamed(original.standing(), renaming), original.base(), original.othersWait());
+                    original.resource(),
+                    original.echo(),
+                    renamed(original.standing(), renaming),
+                    original.base(),
+                    original.othersWait());
         }
         if (message instanceof Queued original) {
             return new Queued(
@@ -160,7 +171,8 @@ final class Envelopes {
             return new Stale(original.resource(), original.echo(), renamed(original.standing(), renaming));
         }
         if (message instanceof Wanted original) {
-            return new Wanted(original.resource(), original.echo(), renamed(original.standing(), renaming), original.head());
+            return new Wanted(
+                    original.resource(), original.echo(), renamed(original.standing(), renaming), original.head());
         }
         if (message instanceof State original) {
             return new State(

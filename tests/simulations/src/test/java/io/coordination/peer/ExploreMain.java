@@ -62,7 +62,9 @@ final class ExploreMain {
                 result.moves()));
         if (result.violation() == null) {
             text.append(String.format(
-                    "    %,d retained rows represent %.2g states; %,d node states; the lease is held" + " in %,d rows; acquired %,d times, %,d of them after the other requester; lost %,d" + " times, expired in %,d rows; %,d states of rejoined voters%n",
+                    "    %,d retained rows represent %.2g states; %,d node states; the lease is held"
+                            + " in %,d rows; acquired %,d times, %,d of them after the other requester; lost %,d"
+                            + " times, expired in %,d rows; %,d states of rejoined voters%n",
                     result.kept(),
                     result.states(),
                     result.nodeStates(),

@@ -46,7 +46,8 @@ class ExploreTests {
     @ParameterizedTest(name = "{0}")
     @MethodSource("weakened")
     void weakenedRuleIsDetected(Weakened weakened) {
-        ExplorationResult result = weakened.mutation().mutant().run(() -> new Explorer(weakened.bounds(), Reduction.ALL).run());
+        ExplorationResult result =
+                weakened.mutation().mutant().run(() -> new Explorer(weakened.bounds(), Reduction.ALL).run());
         assertThat(result.violation()).isNotNull().matches(weakened.mutation().expected());
         assertThat(result.path()).anyMatch(step -> step.contains("Grant"));
     }
@@ -84,7 +85,9 @@ class ExploreTests {
     private static ExplorationResult explore(ExploreBounds bounds, Reduction reduction) {
         Explorer explorer = new Explorer(bounds, reduction);
         ExplorationResult result = explorer.run();
-        assertThat(result.violation()).as(() -> String.join("\n", result.path())).isNull();
+        assertThat(result.violation())
+                .as(() -> String.join("\n", result.path()))
+                .isNull();
         assertThat(result.complete()).isTrue();
         assertEqualDigestsBehaveEqually(explorer);
         return result;

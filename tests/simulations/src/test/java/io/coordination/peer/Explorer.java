@@ -295,7 +295,8 @@ final class Explorer {
     }
 
     private String describe(int nodeIndex, int event, int naming) {
-        String name = nodeIndex == Ensemble.RESTARTED ? ExploreBounds.VOTERS.get(0) : ExploreBounds.REQUESTERS.get(nodeIndex);
+        String name =
+                nodeIndex == Ensemble.RESTARTED ? ExploreBounds.VOTERS.get(0) : ExploreBounds.REQUESTERS.get(nodeIndex);
         if (event < 0) {
             return name + " " + LocalStates.EVENTS.get(-1 - event);
         }

@@ -50,7 +50,8 @@ final class LiveNode {
         Membership member = Membership.of(self, group, times, (to, run, message) -> {
             // No grant depends on a confirmation. PeerSimulation delivers them under faults.
             if (!(message instanceof PeerMessage.OfVoter answer && answer.confirmsFree())) {
-                sent.add(new Envelope(self, to, run, envelopes.fingerprint(), Envelopes.withoutIrrelevantFields(message)));
+                sent.add(new Envelope(
+                        self, to, run, envelopes.fingerprint(), Envelopes.withoutIrrelevantFields(message)));
             }
         });
         return new PeerNode(member, clock, way, Ceiling.none(), resource -> isWoken = true, ExploreBounds.at(tick));
@@ -108,7 +109,11 @@ final class LiveNode {
 
     private LeaseRequest request(Ticket currentTicket, int tick) {
         return new LeaseRequest(
-                SEAT, currentTicket, group.longestGrant(), new Holder(currentTicket.owner(), "explore"), ExploreBounds.at(tick));
+                SEAT,
+                currentTicket,
+                group.longestGrant(),
+                new Holder(currentTicket.owner(), "explore"),
+                ExploreBounds.at(tick));
     }
 
     Digest.Value digest() {

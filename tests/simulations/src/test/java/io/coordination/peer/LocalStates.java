@@ -52,7 +52,14 @@ final class LocalStates {
 
     /** A cached state: how it was first reached, and its observable properties. */
     private record KnownState(
-            int before, int event, int tick, long heldAt, long base, long tenure, boolean hasJoined, boolean hasRestarted) {}
+            int before,
+            int event,
+            int tick,
+            long heldAt,
+            long base,
+            long tenure,
+            boolean hasJoined,
+            boolean hasRestarted) {}
 
     private final String name;
     private final ExploreBounds bounds;
@@ -140,7 +147,9 @@ final class LocalStates {
 
     /** Returns the number of states in which the voter has restarted and votes again. */
     long rejoinedStates() {
-        return known.stream().filter(entry -> entry.hasJoined && entry.hasRestarted).count();
+        return known.stream()
+                .filter(entry -> entry.hasJoined && entry.hasRestarted)
+                .count();
     }
 
     int size() {
@@ -171,7 +180,9 @@ final class LocalStates {
                         || step != null
                                 && (numbers.getOrDefault(live.digest(), -1) != step.next()
                                         || !Arrays.equals(live.takeSent(), step.sent()))) {
-                    throw new PeerViolation("two states of " + name + " have the same digest but behave differently: one after " + eventsLeadingTo(state) + ", the other after " + eventsLeadingTo(path[0]) + ", " + path[1] + ", then " + event);
+                    throw new PeerViolation("two states of " + name
+                            + " have the same digest but behave differently: one after " + eventsLeadingTo(state)
+                            + ", the other after " + eventsLeadingTo(path[0]) + ", " + path[1] + ", then " + event);
                 }
             }
         });
@@ -228,7 +239,14 @@ final class LocalStates {
         Integer number = numbers.putIfAbsent(digest, known.size());
         if (number == null) {
             known.add(new KnownState(
-                    before, event, tick, live.heldAt(), live.base(), live.tenure(), live.hasJoined(), live.hasRestarted()));
+                    before,
+                    event,
+                    tick,
+                    live.heldAt(),
+                    live.base(),
+                    live.tenure(),
+                    live.hasJoined(),
+                    live.hasRestarted()));
             return known.size() - 1;
         }
         if (number != before && number != FIRST) {

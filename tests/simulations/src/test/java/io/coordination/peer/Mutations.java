@@ -105,7 +105,11 @@ final class Mutations {
                         TOKEN,
                         DRIFTING_CLOCKS,
                         Mutant.of(Voter.class, "request.base() > ceiling.stored()", "false")),
-                common("R1 the quorum is one voter short", EITHER, WAITING, Mutant.of(Claim.class, "group().quorum()", "$0 - 1")),
+                common(
+                        "R1 the quorum is one voter short",
+                        EITHER,
+                        WAITING,
+                        Mutant.of(Claim.class, "group().quorum()", "$0 - 1")),
                 common(
                         "R1 messages are counted instead of voters",
                         EITHER,
@@ -124,7 +128,10 @@ final class Mutations {
                         EITHER,
                         WAITING,
                         Mutant.of(Claim.class, "extend(quorumStamp)", "extend(now)")
-                                .and(Claim.class, "quorumStamp(candidate) : null;", "$0 if (quorumStamp != null) quorumStamp = now;")),
+                                .and(
+                                        Claim.class,
+                                        "quorumStamp(candidate) : null;",
+                                        "$0 if (quorumStamp != null) quorumStamp = now;")),
                 common(
                         "R2 the lease counts from the last ASK",
                         EITHER,

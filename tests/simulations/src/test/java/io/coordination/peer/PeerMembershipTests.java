@@ -100,7 +100,9 @@ class PeerMembershipTests {
                 .isInstanceOfSatisfying(
                         AcquireAnswer.Unknown.class,
                         unknown -> assertThat(unknown.cause())
-                                .hasMessageContaining("a newer process of a was detected, with incarnation 2; this process" + " has 1")
+                                .hasMessageContaining(
+                                        "a newer process of a was detected, with incarnation 2; this process"
+                                                + " has 1")
                                 .hasMessageContaining("coordination.node-id"));
     }
 
@@ -147,7 +149,8 @@ class PeerMembershipTests {
                 .hasMessageContaining("adds 1 [d]")
                 .hasMessageContaining("removes 1 [c]")
                 .hasMessageContaining("previous-members");
-        assertThat(builder("a", now, 1).previousVoters(List.of("a", "b")).recoveryMode()).isEqualTo(Recovery.Mode.WAIT);
+        assertThat(builder("a", now, 1).previousVoters(List.of("a", "b")).recoveryMode())
+                .isEqualTo(Recovery.Mode.WAIT);
         assertThat(builder("a", now, 1).previousVoters(List.of("d", "b", "a")).recoveryMode())
                 .isEqualTo(Recovery.Mode.READ_OR_WAIT);
     }

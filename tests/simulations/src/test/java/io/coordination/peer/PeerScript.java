@@ -243,8 +243,8 @@ final class PeerScript {
                             self,
                             group,
                             setting.times(),
-                            (to, recipientIncarnation, message) ->
-                                    messages.add(new Envelope(self, to, recipientIncarnation, group.fingerprint(), message))),
+                            (to, recipientIncarnation, message) -> messages.add(
+                                    new Envelope(self, to, recipientIncarnation, group.fingerprint(), message))),
                     clock,
                     mode,
                     disk == null ? Ceiling.none() : disk.ceiling(),

@@ -115,7 +115,8 @@ final class PeerWalk {
         long end = tick + setting.healTicks();
         while (!members.stream().allMatch(Member::isServed) || !isDrained()) {
             if (tick > end) {
-                throw new PeerViolation("an instance was not served, or state remains, after the faults have stopped: " + members.stream().map(Member::describe).toList());
+                throw new PeerViolation("an instance was not served, or state remains, after the faults have stopped: "
+                        + members.stream().map(Member::describe).toList());
             }
             for (int i = 0; i < MAX_MESSAGES_PER_TICK && !messages.isEmpty(); i++) {
                 deliver(messages.remove(0));
@@ -202,8 +203,8 @@ final class PeerWalk {
 
     private boolean isRolloutComplete() {
         return members.stream()
-                .allMatch(member ->
-                        member.isRolledOut() && (setting.has(Feature.HASTE) || member.node != null && member.node.isRecovered()));
+                .allMatch(member -> member.isRolledOut()
+                        && (setting.has(Feature.HASTE) || member.node != null && member.node.isRecovered()));
     }
 
     private void deliverRandomMessage() {
@@ -539,8 +540,8 @@ final class PeerWalk {
             return this + (served ? " was served" : " was not served")
                     + (claim == null
                             ? ""
-                            : ", has a claim that is due at " + (claim.due() - correctedNow().nanos())
-                                    + (claim.isHeld() ? " held" : " wanted"))
+                            : ", has a claim that is due at "
+                                    + (claim.due() - correctedNow().nanos()) + (claim.isHeld() ? " held" : " wanted"))
                     + (voter == null ? "" : voter.isVoting() ? ", has " + voter.size() + " records" : ", is recovering")
                     + ", is due at " + (node.due() - now().nanos());
         }

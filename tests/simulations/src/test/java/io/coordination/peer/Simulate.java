@@ -122,14 +122,16 @@ public final class Simulate {
                 long batchSize = Math.min(BATCH, first + seeds - start);
                 Map<String, Integer> batchCounts = new TreeMap<>();
                 counted.add(batchCounts);
-                batches.add(threads.submit(() -> WalkSearch.search(start, batchSize, setting, healsOneIn, batchCounts)));
+                batches.add(
+                        threads.submit(() -> WalkSearch.search(start, batchSize, setting, healsOneIn, batchCounts)));
             }
             Violation found = null;
             for (Future<@Nullable Violation> batch : batches) {
                 Violation batchResult = result(batch);
                 found = found == null ? batchResult : found;
             }
-            counted.forEach(batchCounts -> batchCounts.forEach((label, count) -> counts.merge(label, count, Integer::sum)));
+            counted.forEach(
+                    batchCounts -> batchCounts.forEach((label, count) -> counts.merge(label, count, Integer::sum)));
             if (found != null) {
                 return found;
             }

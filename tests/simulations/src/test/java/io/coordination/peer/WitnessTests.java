@@ -613,13 +613,15 @@ class WitnessTests {
     }
 
     private static void twoHoldersWithout(String rule, PeerWalkSetting setting, Consumer<PeerScript> script) {
-        assertViolatedOnlyWithout(rule, setting, script, peers -> peers.holders().size() > 1);
+        assertViolatedOnlyWithout(
+                rule, setting, script, peers -> peers.holders().size() > 1);
     }
 
     /** Asserts that the given instance is served if, and only if, the rule is removed. */
     private static void servesWithout(
             String rule, PeerWalkSetting setting, String served, Consumer<PeerScript> script) {
-        assertViolatedOnlyWithout(rule, setting, script, peers -> peers.holders().equals(List.of(served)));
+        assertViolatedOnlyWithout(
+                rule, setting, script, peers -> peers.holders().equals(List.of(served)));
     }
 
     private static void tokenDecreasesWithout(String rule, PeerWalkSetting setting, Consumer<PeerScript> script) {

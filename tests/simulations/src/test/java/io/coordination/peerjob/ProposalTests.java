@@ -27,7 +27,9 @@ class ProposalTests {
 
         respond(read, onlyAtA, onlyAtA.merge(ABSENT.withPromise(2)));
 
-        assertThat(read.result).withFailMessage("a read returned content that was not chosen").isNotDone();
+        assertThat(read.result)
+                .withFailMessage("a read returned content that was not chosen")
+                .isNotDone();
     }
 
     @Test

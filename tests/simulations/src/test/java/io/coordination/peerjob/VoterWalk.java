@@ -77,7 +77,9 @@ final class VoterWalk {
         time.advance(Duration.ofSeconds(5));
 
         assertThat(violations).withFailMessage(() -> violations.get(0)).isEmpty();
-        assertThat(last.result).withFailMessage("no response after the faults stopped").isCompleted();
+        assertThat(last.result)
+                .withFailMessage("no response after the faults stopped")
+                .isCompleted();
         List<String> history = List.of(last.result.join().job().history().split(" "));
         assertThat(history).withFailMessage("a change was written twice").doesNotHaveDuplicates();
         assertThat(history.containsAll(seen))

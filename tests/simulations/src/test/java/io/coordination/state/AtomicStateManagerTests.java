@@ -37,7 +37,8 @@ class AtomicStateManagerTests {
             .mostWaiting(1)
             .observer(new StateObserver() {
                 @Override
-                public void notUndone(AtomicStateManager<?, ?> machine, TransitionRecord<?> transition, Throwable failure) {
+                public void notUndone(
+                        AtomicStateManager<?, ?> machine, TransitionRecord<?> transition, Throwable failure) {
                     log.add("not undone: " + failure.getMessage());
                 }
 
@@ -126,7 +127,8 @@ class AtomicStateManagerTests {
             throw new IOException("guard failed");
         }));
         List<AtomicStateManager<String, String>> mutating = new ArrayList<>();
-        mutating.add(start(go -> go.when("acts", context -> mutating.get(0).fire("go").isDone())));
+        mutating.add(start(
+                go -> go.when("acts", context -> mutating.get(0).fire("go").isDone())));
 
         assertThat(rejecting.fire("go").status()).isEqualTo(TransitionStatus.GUARD_REJECTED);
         assertThat(rejecting.canFire("go")).isFalse();
@@ -134,7 +136,8 @@ class AtomicStateManagerTests {
         assertThat(broken.canFire("go")).isFalse();
         assertThat(mutating.get(0).fire("go"))
                 .satisfies(result -> assertThat(result.status()).isEqualTo(TransitionStatus.GUARD_ERROR))
-                .satisfies(result -> assertThat(result.cause()).hasMessageContaining("Guards must not change anything"));
+                .satisfies(
+                        result -> assertThat(result.cause()).hasMessageContaining("Guards must not change anything"));
     }
 
     @Test

@@ -58,14 +58,19 @@ class SharedStatesTests {
         assertThat(expiring.fire("expire").status()).isEqualTo(TransitionStatus.NOT_PERMITTED);
 
         assertThat(expiring.state()).isEqualTo("paid");
-        assertThat(instanceB.of(order(transition -> transition), "17").version()).isEqualTo(1);
+        assertThat(instanceB.of(order(transition -> transition), "17").version())
+                .isEqualTo(1);
         assertThat(instanceB.of(order(transition -> transition), "18").state()).isEqualTo("reserved");
     }
 
     @Test
     void losingTransitionIsUndone() throws Exception {
         AtomicStateManager<String, String> paying = instanceA.of(order(this::withCharge), "17");
-        assertThat(instanceB.of(order(transition -> transition), "17").fire("expire").isDone()).isTrue();
+        assertThat(instanceB
+                        .of(order(transition -> transition), "17")
+                        .fire("expire")
+                        .isDone())
+                .isTrue();
 
         TransitionResult<String> result = paying.fire("pay");
 
@@ -81,13 +86,15 @@ class SharedStatesTests {
                 .transition(
                         "even",
                         "odd",
-                        transition -> transition.on("count")
+                        transition -> transition
+                                .on("count")
                                 .then("look", context -> log.add(context.from()))
                                 .repeatable())
                 .transition(
                         "odd",
                         "even",
-                        transition -> transition.on("count")
+                        transition -> transition
+                                .on("count")
                                 .then("look", context -> log.add(context.from()))
                                 .repeatable())
                 .build();
@@ -166,8 +173,10 @@ class SharedStatesTests {
 
     @Test
     void changeWithAnUnknownOutcomeIsNotUndone() throws Exception {
-        AtomicStateManager<String, String> order =
-                instanceA.of(order(transition -> withCharge(transition).then("disconnect the store", context -> store.isUnavailable = true)), "17");
+        AtomicStateManager<String, String> order = instanceA.of(
+                order(transition ->
+                        withCharge(transition).then("disconnect the store", context -> store.isUnavailable = true)),
+                "17");
 
         TransitionResult<String> result = order.fire("pay");
 
@@ -193,15 +202,15 @@ class SharedStatesTests {
 
     @Test
     void guardsActionsAndRollbacksReceiveTheKey() throws Exception {
-        StateDefinition<String, String> order =
-                order(transition -> transition.when("asked", context -> log.add("may " + context.key()))
-                        .then(
-                                "charge",
-                                context -> log.add("charge " + context.key()),
-                                context -> log.add("refund " + context.key()))
-                        .then("print", context -> {
-                            throw new IllegalStateException("no paper");
-                        }));
+        StateDefinition<String, String> order = order(transition -> transition
+                .when("asked", context -> log.add("may " + context.key()))
+                .then(
+                        "charge",
+                        context -> log.add("charge " + context.key()),
+                        context -> log.add("refund " + context.key()))
+                .then("print", context -> {
+                    throw new IllegalStateException("no paper");
+                }));
 
         assertThat(instanceA.of(order, "17").fire("pay").isDone()).isFalse();
         assertThat(managers.start(order, "order 18").fire("pay").isDone()).isFalse();
@@ -225,7 +234,10 @@ class SharedStatesTests {
             Lease unaware = locks.acquire(Resource.named("earlier"));
             AtomicStateManager<String, String> superseded = instanceA.of(order(this::withCharge), "17", unaware);
             try (Lease lease = locks.acquire(Resource.of("order", "17"))) {
-                assertThat(instanceB.of(order(transition -> transition), "17", lease).fire("pay").isDone())
+                assertThat(instanceB
+                                .of(order(transition -> transition), "17", lease)
+                                .fire("pay")
+                                .isDone())
                         .isTrue();
                 assertThat(store.load("order", "17").token())
                         .isEqualTo(lease.token().value());
@@ -239,7 +251,8 @@ class SharedStatesTests {
     void nextInstanceRecoversTheTransitionOfADeadOne() throws Exception {
         CountDownLatch entered = new CountDownLatch(1);
         CountDownLatch resume = new CountDownLatch(1);
-        StateDefinition<String, String> order = order(transition -> transition.then(
+        StateDefinition<String, String> order = order(transition -> transition
+                .then(
                         "charge",
                         context -> {
                             log.add("charge");
@@ -247,8 +260,11 @@ class SharedStatesTests {
                             resume.await();
                         },
                         context -> log.add("refund"))
-                .recover(Duration.ofHours(1), context -> log.add("refund of " + context.key() + " for a dead instance")));
-        CompletableFuture<TransitionResult<String>> paying = instanceA.of(order, "17").fireAsync("pay");
+                .recover(
+                        Duration.ofHours(1),
+                        context -> log.add("refund of " + context.key() + " for a dead instance")));
+        CompletableFuture<TransitionResult<String>> paying =
+                instanceA.of(order, "17").fireAsync("pay");
         entered.await();
 
         AtomicStateManager<String, String> next = instanceB.of(order, "17");
@@ -269,7 +285,8 @@ class SharedStatesTests {
 
     @Test
     void failedActionsDoNotBlockOtherInstances() throws Exception {
-        StateDefinition<String, String> order = order(transition -> transition.then("charge", context -> {
+        StateDefinition<String, String> order = order(transition -> transition
+                .then("charge", context -> {
                     throw new IllegalStateException("declined");
                 })
                 .recover(Duration.ofHours(1), context -> log.add("not needed")));

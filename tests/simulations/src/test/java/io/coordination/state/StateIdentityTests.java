@@ -76,7 +76,8 @@ class StateIdentityTests {
                         .transition(
                                 states.get(1),
                                 states.get(2),
-                                transition -> transition.then("pack", pack)
+                                transition -> transition
+                                        .then("pack", pack)
                                         .recover(Duration.ofNanos(1), context -> undone.add("packing")))
                         .build(),
                 "17");

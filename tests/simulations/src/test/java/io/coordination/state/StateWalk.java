@@ -161,8 +161,11 @@ final class StateWalk {
             if (records.size() > 1) {
                 throw violation("a transition requested by a failed action was executed: " + records);
             }
-            if (machine.state() != state || machine.version() != version || !outstanding.equals(List.copyOf(appliedActions))) {
-                throw violation("effects remain after " + result + ": " + appliedActions + " instead of " + outstanding);
+            if (machine.state() != state
+                    || machine.version() != version
+                    || !outstanding.equals(List.copyOf(appliedActions))) {
+                throw violation(
+                        "effects remain after " + result + ": " + appliedActions + " instead of " + outstanding);
             }
         } else if (records.size() == 1 && isLate) {
             throw violation(result + " although the timeout had expired");

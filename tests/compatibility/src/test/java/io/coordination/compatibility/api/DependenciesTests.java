@@ -36,13 +36,14 @@ class DependenciesTests {
         for (Path jar : release.jars()) {
             String module = jar.getFileName().toString().replace(".jar", "");
             try (FileSystem content = FileSystems.newFileSystem(jar)) {
-                Set<String> released =
-                        dependencies(content.getPath("META-INF/maven/io.coordination", module), TRANSITIVE_DEPENDENCIES);
+                Set<String> released = dependencies(
+                        content.getPath("META-INF/maven/io.coordination", module), TRANSITIVE_DEPENDENCIES);
                 assertThat(released).as("dependencies of %s", jar).isNotEmpty();
-                released.removeAll(dependencies(Path.of("../..", module), TRANSITIVE_DEPENDENCIES + "[not(exclusions)]"));
-                released.forEach(
-                        library -> missing.add(
-                                module + " " + release + " exposed " + library + " to its users, so their programs may need it." + " Keep it in the compile scope, not optional, and without exclusions."));
+                released.removeAll(
+                        dependencies(Path.of("../..", module), TRANSITIVE_DEPENDENCIES + "[not(exclusions)]"));
+                released.forEach(library -> missing.add(
+                        module + " " + release + " exposed " + library + " to its users, so their programs may need it."
+                                + " Keep it in the compile scope, not optional, and without exclusions."));
             }
         }
         assertThat(missing).withFailMessage(() -> String.join("\n", missing)).isEmpty();

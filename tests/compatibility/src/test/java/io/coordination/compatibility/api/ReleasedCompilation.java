@@ -47,7 +47,9 @@ record ReleasedCompilation(List<String> unused) {
                 .map(Object::toString)
                 .collect(Collectors.joining("\n"));
         if (!errors.isEmpty()) {
-            throw new AssertionError("The program for " + release + " does not compile against the jars of that release." + " It must use only the API of that release; test newer features elsewhere.\n" + errors);
+            throw new AssertionError(
+                    "The program for " + release + " does not compile against the jars of that release."
+                            + " It must use only the API of that release; test newer features elsewhere.\n" + errors);
         }
     }
 }

@@ -55,7 +55,9 @@ class ReleasedProgramTests {
     @Test
     void programUsesTheWholePublicApi() {
         assertThat(compilation.unused())
-                .withFailMessage(() -> "The program does not use these members of " + release + ":\n" + String.join("\n", compilation.unused()) + "\nUse them in a suitable test in the package " + release.programPackage() + ", or they could break unnoticed.")
+                .withFailMessage(() -> "The program does not use these members of " + release + ":\n"
+                        + String.join("\n", compilation.unused()) + "\nUse them in a suitable test in the package "
+                        + release.programPackage() + ", or they could break unnoticed.")
                 .isEmpty();
     }
 
@@ -73,7 +75,11 @@ class ReleasedProgramTests {
         assertThat(summary.getSummary().getTestsFoundCount()).isPositive();
         assertThat(summary.getSummary().getFailures())
                 .withFailMessage(() -> summary.getSummary().getFailures().stream()
-                        .map(failure -> failure.getTestIdentifier().getDisplayName() + " fails when it is compiled against " + release + " and run against the current build, so applications would fail too." + " Restore the API that it needs.\n" + Throwables.getStackTrace(failure.getException()))
+                        .map(failure -> failure.getTestIdentifier().getDisplayName()
+                                + " fails when it is compiled against " + release
+                                + " and run against the current build, so applications would fail too."
+                                + " Restore the API that it needs.\n"
+                                + Throwables.getStackTrace(failure.getException()))
                         .collect(Collectors.joining("\n")))
                 .isEmpty();
     }

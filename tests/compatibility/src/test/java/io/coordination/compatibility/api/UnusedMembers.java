@@ -58,6 +58,7 @@ final class UnusedMembers {
         return member instanceof ExecutableElement method
                 && (!overrides.of(method).isEmpty()
                         || type.getKind() == ElementKind.ENUM
-                                && IMPLICIT_ENUM_METHODS.contains(method.getSimpleName().toString()));
+                                && IMPLICIT_ENUM_METHODS.contains(
+                                        method.getSimpleName().toString()));
     }
 }

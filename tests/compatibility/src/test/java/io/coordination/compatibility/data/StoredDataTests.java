@@ -41,7 +41,11 @@ class StoredDataTests {
             reader.check(sample, store);
         } catch (Exception | AssertionError failure) {
             throw new AssertionError(
-                    sample + " that " + writer + " wrote in " + kind + " cannot be read by " + reader + ": " + failure.getMessage() + "\nThe data of released versions must stay readable, and they must be able to read" + " current data during a rolling update. Keep the column, key or file, or add a" + " migration with a test.",
+                    sample + " that " + writer + " wrote in " + kind + " cannot be read by " + reader + ": "
+                            + failure.getMessage()
+                            + "\nThe data of released versions must stay readable, and they must be able to read"
+                            + " current data during a rolling update. Keep the column, key or file, or add a"
+                            + " migration with a test.",
                     failure);
         }
     }

@@ -35,7 +35,8 @@ final class Endpoints {
     Stream<Fact> facts() {
         return Stream.of(
                         parameters(),
-                        Json.fields("endpoint coordination", responseOf(http.get().uri("/coordination"))),
+                        Json.fields(
+                                "endpoint coordination", responseOf(http.get().uri("/coordination"))),
                         Json.fields("endpoint coordinationpage", page()),
                         Json.fields(
                                 "health indicator coordination",

@@ -14,7 +14,8 @@ import tools.jackson.databind.json.JsonMapper;
 /** Describes the configuration properties as listed in the starter's metadata. */
 final class Properties {
 
-    private static final Pattern MAP_OF_STARTER_TYPE = Pattern.compile("java\\.util\\.Map<java\\.lang\\.String,(io\\..+)>");
+    private static final Pattern MAP_OF_STARTER_TYPE =
+            Pattern.compile("java\\.util\\.Map<java\\.lang\\.String,(io\\..+)>");
     private static final Pattern PACKAGES = Pattern.compile("\\b[a-z]+\\.");
 
     private Properties() {}

@@ -25,7 +25,8 @@ record Release(String name, List<Fact> facts) {
         try (Stream<String> lines = Files.lines(FOLDER.resolve(name).resolve(FILE))) {
             return new Release(name, lines.map(Fact::read).toList());
         } catch (IOException e) {
-            throw new IllegalStateException("The description of " + name + " has not been recorded. See CONTRIBUTING.md.", e);
+            throw new IllegalStateException(
+                    "The description of " + name + " has not been recorded. See CONTRIBUTING.md.", e);
         }
     }
 
@@ -68,7 +69,8 @@ record Release(String name, List<Fact> facts) {
             case "meter", "observation" ->
                 "dashboards and alerts rely on it. Keep it, and use a different name for the new one.";
             case "property" ->
-                "configurations rely on it. Keep it with its type and default, and use a different" + " name for the new one.";
+                "configurations rely on it. Keep it with its type and default, and use a different"
+                        + " name for the new one.";
             case "replaceable bean" -> "applications define their own instead. Keep backing off as before.";
             default -> "applications rely on it. Keep it unchanged, and add the new one alongside it.";
         };

@@ -2,8 +2,8 @@ package io.coordination.test.simulation;
 
 import static io.coordination.test.simulation.SimulatedCluster.DELAY;
 import static io.coordination.test.simulation.SimulatedCluster.LEASE;
-import static io.coordination.test.simulation.SimulatedCluster.MILLIS;
 import static io.coordination.test.simulation.SimulatedCluster.LONG_WAIT;
+import static io.coordination.test.simulation.SimulatedCluster.MILLIS;
 import static io.coordination.test.simulation.SimulatedCluster.voter;
 import static io.coordination.test.simulation.SimulatedCluster.worker;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -62,7 +62,8 @@ class PeerAvailabilityTests {
         SimulatedCluster cluster = SimulatedCluster.of(3, 0);
         cluster.crash(voter(3));
         List<TrackedAcquisition> requests = cluster.requestAll(List.of(voter(1), voter(2)), SEAT);
-        assertThat(cluster.advanceUntil(() -> requests.stream().anyMatch(TrackedAcquisition::isServed), LEASE.toNanos()))
+        assertThat(cluster.advanceUntil(
+                        () -> requests.stream().anyMatch(TrackedAcquisition::isServed), LEASE.toNanos()))
                 .isLessThanOrEqualTo(4 * DELAY);
     }
 
@@ -97,7 +98,8 @@ class PeerAvailabilityTests {
         SimulatedCluster cluster = SimulatedCluster.of(3, 1);
         cluster.crash(voter(2));
         cluster.crash(voter(3));
-        TrackedAcquisition request = cluster.request(worker(1), SEAT, LONG_WAIT.withWaitAtMost(Duration.ofMillis(waitMillis)));
+        TrackedAcquisition request =
+                cluster.request(worker(1), SEAT, LONG_WAIT.withWaitAtMost(Duration.ofMillis(waitMillis)));
         long elapsed = cluster.advanceUntil(request::isRefused, 2 * LEASE.toNanos() + waitMillis * MILLIS);
         // A single attempt waits for the voters' responses, but no longer than four retry intervals.
         assertThat(elapsed).isEqualTo(waitMillis == 0 ? 4 * RETRY : waitMillis * MILLIS);
@@ -122,7 +124,8 @@ class PeerAvailabilityTests {
         SimulatedCluster cluster = SimulatedCluster.of(3, 1);
         cluster.crash(voter(2));
         cluster.crash(voter(3));
-        TrackedAcquisition request = cluster.request(worker(1), SEAT, LONG_WAIT.withWaitAtMost(Duration.ofMillis(waitMillis)));
+        TrackedAcquisition request =
+                cluster.request(worker(1), SEAT, LONG_WAIT.withWaitAtMost(Duration.ofMillis(waitMillis)));
         assertThat(cluster.advanceUntil(request::isRefused, LEASE.toNanos())).isEqualTo(waitMillis * MILLIS);
         assertThat(request.refused())
                 .isInstanceOfSatisfying(
@@ -163,7 +166,8 @@ class PeerAvailabilityTests {
             TrackedAcquisition request = cluster.request(worker(1), SEAT);
             cluster.advance(outage * 777 * MILLIS);
             cluster.restoreLinks();
-            assertThat(cluster.advanceUntil(request::isServed, LEASE.toNanos())).isLessThanOrEqualTo(4 * RETRY + 2 * DELAY);
+            assertThat(cluster.advanceUntil(request::isServed, LEASE.toNanos()))
+                    .isLessThanOrEqualTo(4 * RETRY + 2 * DELAY);
             request.lease().close();
             cluster.advance(4 * DELAY);
             assertThat(cluster.acquire(worker(1), SEAT).delays()).isEqualTo(2);

@@ -45,7 +45,9 @@ class PeerCostTests {
         cluster.resetCounts();
         request.lease().close();
         cluster.advance(LEASE.toNanos());
-        assertThat(cluster.sent()).as("a release").isEqualTo(Map.of("Free", remoteVoters, "confirmation", remoteVoters));
+        assertThat(cluster.sent())
+                .as("a release")
+                .isEqualTo(Map.of("Free", remoteVoters, "confirmation", remoteVoters));
     }
 
     @Test
@@ -182,7 +184,8 @@ class PeerCostTests {
     void timedOutWaiterNotifiesEachVoterOnce() {
         SimulatedCluster cluster = SimulatedCluster.of(3, 2);
         cluster.acquire(worker(1), SEAT);
-        TrackedAcquisition impatient = cluster.request(worker(2), SEAT, SimulatedCluster.LONG_WAIT.withWaitAtMost(Duration.ofSeconds(1)));
+        TrackedAcquisition impatient =
+                cluster.request(worker(2), SEAT, SimulatedCluster.LONG_WAIT.withWaitAtMost(Duration.ofSeconds(1)));
         cluster.advance(999 * MILLIS);
         cluster.resetCounts();
         cluster.advance(1_000 * MILLIS);

@@ -69,7 +69,8 @@ class PeerHealingTests {
         List<TrackedAcquisition> requests = cluster.requestAll(nodes, SEAT);
         requests.forEach(request -> holdAndClose(cluster, request));
         try {
-            return cluster.advanceUntil(() -> requests.stream().allMatch(TrackedAcquisition::isServed), 20 * LEASE.toNanos());
+            return cluster.advanceUntil(
+                    () -> requests.stream().allMatch(TrackedAcquisition::isServed), 20 * LEASE.toNanos());
         } catch (AssertionError timeout) {
             throw new AssertionError("seed " + seed + ": " + timeout.getMessage(), timeout);
         }

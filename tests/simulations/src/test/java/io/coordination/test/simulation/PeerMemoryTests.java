@@ -39,8 +39,9 @@ class PeerMemoryTests {
             maxRecords = Math.max(maxRecords, cluster.process(voter(2)).member.records());
         }
         assertThat(served[0]).isEqualTo(names);
-        assertThat(maxRecords).as("records of a voter, with one new name per millisecond").isBetween((int) (RETENTION / MILLIS), (int)
-                (2 * RETENTION / MILLIS));
+        assertThat(maxRecords)
+                .as("records of a voter, with one new name per millisecond")
+                .isBetween((int) (RETENTION / MILLIS), (int) (2 * RETENTION / MILLIS));
         cluster.advance(2 * RETENTION);
         assertNoStateRemains(cluster);
     }
@@ -52,11 +53,13 @@ class PeerMemoryTests {
         for (Resource seat : seats) {
             TrackedAcquisition holder = cluster.acquire(worker(1), seat);
             for (int i = 2; i <= 20; i++) {
-                cluster.request(worker(i), seat, SimulatedCluster.LONG_WAIT.withWaitAtMost(LEASE.multipliedBy(1 + i % 3)));
+                cluster.request(
+                        worker(i), seat, SimulatedCluster.LONG_WAIT.withWaitAtMost(LEASE.multipliedBy(1 + i % 3)));
             }
             cluster.schedule(LEASE.toNanos() * 5, () -> holder.lease().close());
             cluster.advance(MILLIS * 100);
-            assertThat(PeerInternals.waiting(cluster.process(voter(1)).member, seat)).isEqualTo(19);
+            assertThat(PeerInternals.waiting(cluster.process(voter(1)).member, seat))
+                    .isEqualTo(19);
         }
         cluster.advance(LEASE.toNanos() * 6 + 2 * RETENTION);
         assertNoStateRemains(cluster);

@@ -48,8 +48,12 @@ class PeerOrderTests {
         System.out.println("clocks within " + clocksMillis + " ms: " + served + " served, " + outOfOrder
                 + " pairs out of order, overtaken by " + maxLead / MILLIS + " ms at most");
         assertThat(served).isEqualTo(40 * 5 * PROCESSES);
-        assertThat(outOfOrder > 0).as("requests are overtaken only if clocks differ").isEqualTo(overtaken);
-        assertThat(maxLead).as("how much later the overtaking request was sent").isLessThanOrEqualTo(clocksMillis * MILLIS);
+        assertThat(outOfOrder > 0)
+                .as("requests are overtaken only if clocks differ")
+                .isEqualTo(overtaken);
+        assertThat(maxLead)
+                .as("how much later the overtaking request was sent")
+                .isLessThanOrEqualTo(clocksMillis * MILLIS);
     }
 
     private static List<TrackedAcquisition> runRandomRequests(SplittableRandom random, int clocksMillis) {
@@ -66,23 +70,34 @@ class PeerOrderTests {
             requestRepeatedly(cluster, worker(i), 5, random.split(), acquisitions);
         }
         cluster.advanceUntil(
-                () -> acquisitions.size() == 5 * PROCESSES && acquisitions.stream().allMatch(TrackedAcquisition::isServed), 30 * LEASE.toNanos());
+                () -> acquisitions.size() == 5 * PROCESSES
+                        && acquisitions.stream().allMatch(TrackedAcquisition::isServed),
+                30 * LEASE.toNanos());
         return acquisitions;
     }
 
     /** Requests the lock after a random delay, holds it for a random time, and repeats. */
     private static void requestRepeatedly(
-            SimulatedCluster cluster, String node, int times, SplittableRandom random, List<TrackedAcquisition> acquisitions) {
+            SimulatedCluster cluster,
+            String node,
+            int times,
+            SplittableRandom random,
+            List<TrackedAcquisition> acquisitions) {
         if (times > 0) {
             cluster.schedule(random.nextLong(800 * MILLIS), () -> {
                 TrackedAcquisition acquisition = cluster.request(node, SEAT);
                 acquisitions.add(acquisition);
-                hold(cluster, acquisition, random.nextLong(120 * MILLIS), () -> requestRepeatedly(cluster, node, times - 1, random, acquisitions));
+                hold(
+                        cluster,
+                        acquisition,
+                        random.nextLong(120 * MILLIS),
+                        () -> requestRepeatedly(cluster, node, times - 1, random, acquisitions));
             });
         }
     }
 
-    private static void hold(SimulatedCluster cluster, TrackedAcquisition acquisition, long nanos, Runnable afterRelease) {
+    private static void hold(
+            SimulatedCluster cluster, TrackedAcquisition acquisition, long nanos, Runnable afterRelease) {
         cluster.schedule(MILLIS, () -> {
             if (!acquisition.isServed()) {
                 hold(cluster, acquisition, nanos, afterRelease);
@@ -116,7 +131,9 @@ class PeerOrderTests {
         cluster.advance(LEASE.toNanos() * tenthsOfLease / 10);
         queue.holder.lease().close();
         cluster.advance(100 * MILLIS);
-        assertThat(queue.next.isServed()).as("the lease is reserved for the paused waiter").isFalse();
+        assertThat(queue.next.isServed())
+                .as("the lease is reserved for the paused waiter")
+                .isFalse();
         cluster.process(worker(2)).machine.resume(0);
         cluster.advance(100 * MILLIS);
         assertThat(queue.paused.isServed()).isTrue();

@@ -67,7 +67,9 @@ class PeerReleaseTests {
         Class<?> replies = Class.forName("io.coordination.peer.Replies");
         return Stream.of(
                 new Mutation(
-                        "R11 one confirmation too few", "refused.*", Mutant.of(confirmations, "group.quorum()", "$0 - 1")),
+                        "R11 one confirmation too few",
+                        "refused.*",
+                        Mutant.of(confirmations, "group.quorum()", "$0 - 1")),
                 new Mutation(
                         "R12 different holders cause an immediate refusal",
                         "refused.*",

@@ -45,7 +45,9 @@ class PeerSplitTests {
             }
             serveAll(cluster, names);
         }
-        assertThat(Math.ceil(maxDelaysToFirstGrant)).as("delays until the first grant").isEqualTo(delays);
+        assertThat(Math.ceil(maxDelaysToFirstGrant))
+                .as("delays until the first grant")
+                .isEqualTo(delays);
         assertThat(maxMessages).as("messages per acquisition").isEqualTo(messages);
     }
 
@@ -81,7 +83,9 @@ class PeerSplitTests {
             }
             serveAll(cluster, names);
         }
-        assertThat(Math.ceil(maxDelaysToFirstGrant)).as("delays until the first grant").isEqualTo(4);
+        assertThat(Math.ceil(maxDelaysToFirstGrant))
+                .as("delays until the first grant")
+                .isEqualTo(4);
         assertThat(maxMessages).as("messages per acquisition").isLessThanOrEqualTo(14 * voters);
     }
 
@@ -89,15 +93,25 @@ class PeerSplitTests {
         List<TrackedAcquisition> acquisitions = cluster.requestAll(names, SEAT);
         List<TrackedAcquisition> pending = new ArrayList<>(acquisitions);
         cluster.advanceUntil(() -> pending.stream().anyMatch(TrackedAcquisition::isServed), LEASE.toNanos());
-        double first = acquisitions.stream().mapToDouble(TrackedAcquisition::delays).min().orElseThrow();
+        double first = acquisitions.stream()
+                .mapToDouble(TrackedAcquisition::delays)
+                .min()
+                .orElseThrow();
         maxDelaysToFirstGrant = Math.max(maxDelaysToFirstGrant, first);
         while (!pending.isEmpty()) {
             cluster.advanceUntil(() -> pending.stream().anyMatch(TrackedAcquisition::isServed), LEASE.toNanos());
-            pending.stream().filter(TrackedAcquisition::isServed).forEach(acquisition -> acquisition.lease().close());
+            pending.stream()
+                    .filter(TrackedAcquisition::isServed)
+                    .forEach(acquisition -> acquisition.lease().close());
             pending.removeIf(TrackedAcquisition::isServed);
         }
-        double last = acquisitions.stream().mapToDouble(TrackedAcquisition::delays).max().orElseThrow();
-        assertThat(last).as("delays until the last grant, if each holder releases immediately").isLessThanOrEqualTo(4 + 2 * names.size());
+        double last = acquisitions.stream()
+                .mapToDouble(TrackedAcquisition::delays)
+                .max()
+                .orElseThrow();
+        assertThat(last)
+                .as("delays until the last grant, if each holder releases immediately")
+                .isLessThanOrEqualTo(4 + 2 * names.size());
         cluster.advance(100 * MILLIS);
         maxMessages = Math.max(maxMessages, (cluster.messages() + names.size() - 1) / names.size());
     }

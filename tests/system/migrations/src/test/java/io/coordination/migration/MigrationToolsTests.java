@@ -145,7 +145,9 @@ class MigrationToolsTests {
         if (tool.equals("flyway")) {
             migrate(database, "spring.flyway.enabled=true");
         }
-        assertThat(database.schema()).as("without the configuration from the manual").isEmpty();
+        assertThat(database.schema())
+                .as("without the configuration from the manual")
+                .isEmpty();
         AutomaticTables.create(database.dataSource());
         database.jdbc().execute("insert into coordination_fence values ('1', 'seat', '', 7, null)");
         database.jdbc().execute("drop table coordination_outbox_key");

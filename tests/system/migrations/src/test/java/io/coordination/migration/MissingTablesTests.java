@@ -72,8 +72,10 @@ class MissingTablesTests {
                 new TableUsage("inbox senders", "inbox", "sender", inbox::senders),
                 new TableUsage("outbox", "outbox", "topic", shop::sell),
                 new TableUsage("durable topics", "outbox_log", "payload", shop::sell),
-                new TableUsage("listeners", "outbox_cursor", "seen_at", started.getBean(DurableListeners.class)::backlogs),
-                new TableUsage("mailbox", "mailbox", "packet", () -> mailbox.send(List.of(new Packet("other", "text")))),
+                new TableUsage(
+                        "listeners", "outbox_cursor", "seen_at", started.getBean(DurableListeners.class)::backlogs),
+                new TableUsage(
+                        "mailbox", "mailbox", "packet", () -> mailbox.send(List.of(new Packet("other", "text")))),
                 new TableUsage("intents", "operation", "arguments", shop::charge),
                 new TableUsage("verdicts", "operation_end", "outcome", shop::charge),
                 new TableUsage("jobs", "job", "state", () -> jobs.read(List.of("invoices"))));

@@ -70,7 +70,8 @@ class StatesInRedisTests {
                 .readTimeout(Duration.ofMinutes(1))
                 .build();
         return Stream.of(
-                new JedisConnectionFactory(server, longTimeouts), RealRedis.cluster().connections());
+                new JedisConnectionFactory(server, longTimeouts),
+                RealRedis.cluster().connections());
     }
 
     @ParameterizedTest

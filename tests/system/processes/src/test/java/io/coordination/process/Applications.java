@@ -132,7 +132,8 @@ final class Applications implements AutoCloseable {
         for (String node : nodes) {
             await(
                     node + " makes progress",
-                    () -> queryLong("select count(*) from " + table + " where id > ? and node = ?", last, node) >= rows);
+                    () -> queryLong("select count(*) from " + table + " where id > ? and node = ?", last, node)
+                            >= rows);
         }
     }
 

@@ -125,7 +125,8 @@ final class Child {
                     .start()
                     .waitFor();
             if (code != 0) {
-                throw new IllegalStateException("Failed to send SIG" + signal + " to " + run + ": kill exited with " + code);
+                throw new IllegalStateException(
+                        "Failed to send SIG" + signal + " to " + run + ": kill exited with " + code);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -158,7 +159,8 @@ final class Child {
             readyAt = line.at();
         }
         history.record(run, line);
-        if (line.kind() == Kind.LINKS || line.detail().equals(CommandHandler.LEASE_DETAIL) && line.kind() != Kind.HELD) {
+        if (line.kind() == Kind.LINKS
+                || line.detail().equals(CommandHandler.LEASE_DETAIL) && line.kind() != Kind.HELD) {
             responses.add(line);
         }
     }

@@ -80,7 +80,8 @@ final class Cluster implements AutoCloseable {
         this.areListed = nodes.equals(NODES);
         this.seed = seed;
         this.product = product;
-        this.extraArguments = Stream.concat(store.arguments().stream(), Stream.of(extraArguments)).toList();
+        this.extraArguments = Stream.concat(store.arguments().stream(), Stream.of(extraArguments))
+                .toList();
         this.directory = Path.of("target", "processes", name);
         try {
             Files.createDirectories(directory);
@@ -158,7 +159,9 @@ final class Cluster implements AutoCloseable {
         Line write = paused.awaitResponse(Kind.REJECTED);
         assertThat(write.token()).isEqualTo(held.token());
         assertThat(write.isHeld()).isFalse();
-        await("the loss of the lease is reported", () -> history.hold(SEAT, held.token()).isLost());
+        await(
+                "the loss of the lease is reported",
+                () -> history.hold(SEAT, held.token()).isLost());
         await("the paused instance learns that it is no longer the leader", leadership::isLost);
         paused.send("release");
         assertThat(paused.awaitResponse(Kind.RELEASED).isHeld()).isFalse();
@@ -180,7 +183,9 @@ final class Cluster implements AutoCloseable {
 
     private void awaitSuccessors(Hold leadership, Line held) {
         await("another instance has written to the seat", () -> journal.lastToken(SEAT) > held.token());
-        await("another instance leads and has written", () -> journal.lastToken(LeaderWorkload.GROUP) > leadership.token);
+        await(
+                "another instance leads and has written",
+                () -> journal.lastToken(LeaderWorkload.GROUP) > leadership.token);
     }
 
     /** Removes all faults, so that every instance is running and reachable. */
@@ -216,7 +221,9 @@ final class Cluster implements AutoCloseable {
         long now = System.nanoTime();
         for (String node : nodes) {
             await(node + " makes progress", () -> history.progress().hasReported(node, Kind.ACCEPTED, now));
-            await(node + " receives messages from other instances", () -> history.progress().hasReported(node, Kind.HEARD, now));
+            await(
+                    node + " receives messages from other instances",
+                    () -> history.progress().hasReported(node, Kind.HEARD, now));
         }
     }
 

@@ -41,7 +41,8 @@ class ExportTests {
             long afterFaults = shop.queryLong("select max(id) from export");
             Awaitility.await("all permits are in use again")
                     .atMost(Duration.ofSeconds(90))
-                    .until(() -> shop.queryLong(OVERLAPS + " where one.id > ?", afterFaults) >= ExportingInstance.PERMITS);
+                    .until(() ->
+                            shop.queryLong(OVERLAPS + " where one.id > ?", afterFaults) >= ExportingInstance.PERMITS);
             shop.killAll();
 
             assertThat(shop.queryLong(OVERLAPS)).isEqualTo(ExportingInstance.PERMITS);

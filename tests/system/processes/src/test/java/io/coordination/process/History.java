@@ -68,7 +68,8 @@ final class History {
                             maxTimeWithoutLeader = Math.max(maxTimeWithoutLeader, line.at() - previous.lastHeld()));
         }
         Hold hold = new Hold(run, line);
-        Hold duplicate = seats.computeIfAbsent(line.seat(), seat -> new TreeMap<>()).putIfAbsent(line.token(), hold);
+        Hold duplicate =
+                seats.computeIfAbsent(line.seat(), seat -> new TreeMap<>()).putIfAbsent(line.token(), hold);
         if (duplicate != null) {
             violations.add("Seat " + line.seat() + ": duplicate token: " + duplicate + "; and " + hold);
         }
@@ -162,8 +163,10 @@ final class History {
         long from = oldestOpen;
         long last = holds.isEmpty() ? 0 : holds.lastKey();
         holds.values()
-                .removeIf(hold ->
-                        hold.token != last && hold.wasFinished(journalChecked) && hold.granted < from && hold.end() < from);
+                .removeIf(hold -> hold.token != last
+                        && hold.wasFinished(journalChecked)
+                        && hold.granted < from
+                        && hold.end() < from);
     }
 
     // ---- queries
@@ -226,6 +229,11 @@ final class History {
     }
 
     synchronized String summary() {
-        return count(Kind.GRANTED) + " grants, " + handovers + " of them to a different process; " + count(Kind.ACCEPTED) + " writes accepted, " + count(Kind.REJECTED) + " rejected, " + count(Kind.FAILED) + " failed; " + leaders + " leaders, at most " + TimeUnit.NANOSECONDS.toMillis(maxTimeWithoutLeader) + " ms apart; " + count(Kind.LOST) + " leases lost, " + count(Kind.REFUSED) + " acquisitions refused; " + count(Kind.SAID) + " messages, " + count(Kind.HEARD) + " deliveries";
+        return count(Kind.GRANTED) + " grants, " + handovers + " of them to a different process; "
+                + count(Kind.ACCEPTED) + " writes accepted, " + count(Kind.REJECTED) + " rejected, "
+                + count(Kind.FAILED) + " failed; " + leaders + " leaders, at most "
+                + TimeUnit.NANOSECONDS.toMillis(maxTimeWithoutLeader) + " ms apart; " + count(Kind.LOST)
+                + " leases lost, " + count(Kind.REFUSED) + " acquisitions refused; " + count(Kind.SAID) + " messages, "
+                + count(Kind.HEARD) + " deliveries";
     }
 }

@@ -102,6 +102,8 @@ final class Hold {
 
     @Override
     public String toString() {
-        return "token " + token + " of " + run + ", requested " + requestedAt + ", granted " + granted + ", last held " + lastHeld + ", deadline " + deadline + (lost == null ? "" : ", lost " + lost) + (released == null ? "" : ", released " + released.began());
+        return "token " + token + " of " + run + ", requested " + requestedAt + ", granted " + granted + ", last held "
+                + lastHeld + ", deadline " + deadline + (lost == null ? "" : ", lost " + lost)
+                + (released == null ? "" : ", released " + released.began());
     }
 }

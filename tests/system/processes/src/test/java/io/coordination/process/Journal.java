@@ -71,11 +71,13 @@ final class Journal implements AutoCloseable {
                     previous.id());
             for (Entry entry : entries) {
                 if (entry.token() < previous.token()) {
-                    history.addViolation("Seat " + seat + ": accepted out of token order: " + entry + " after " + previous);
+                    history.addViolation(
+                            "Seat " + seat + ": accepted out of token order: " + entry + " after " + previous);
                 }
                 Hold hold = awaitHold(history, seat, entry.token());
                 if (hold == null || !hold.run.toString().equals(entry.writer())) {
-                    history.addViolation("Seat " + seat + ": " + entry + " was written with a token that belongs to " + hold);
+                    history.addViolation(
+                            "Seat " + seat + ": " + entry + " was written with a token that belongs to " + hold);
                     return;
                 }
                 previous = entry;
@@ -88,8 +90,8 @@ final class Journal implements AutoCloseable {
         });
         accepted.forEach((writer, count) -> {
             if (stored.getOrDefault(writer, 0L) < count) {
-                history.addViolation(
-                        writer + " had " + count + " commits confirmed, but the database contains " + stored.get(writer) + ".");
+                history.addViolation(writer + " had " + count + " commits confirmed, but the database contains "
+                        + stored.get(writer) + ".");
             }
         });
     }

@@ -52,7 +52,8 @@ class KilledListenerTests {
                 try {
                     awaitListenerJoined(messages, jdbc);
                     int target = published + SALES_BETWEEN_KILLS;
-                    while (published < target || run < KILLS && booked(jdbc).size() < target - SALES_BETWEEN_KILLS / 2) {
+                    while (published < target
+                            || run < KILLS && booked(jdbc).size() < target - SALES_BETWEEN_KILLS / 2) {
                         messages.publish("sales", ++published);
                     }
                     int last = published;

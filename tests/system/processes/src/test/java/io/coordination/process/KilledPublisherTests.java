@@ -46,7 +46,9 @@ class KilledPublisherTests {
                     int target = numbers(jdbc, "sold").size() + SALES_BETWEEN_KILLS;
                     Process seller = seller(database);
                     try {
-                        await("the seller has made enough sales", () -> numbers(jdbc, "sold").size() >= target);
+                        await(
+                                "the seller has made enough sales",
+                                () -> numbers(jdbc, "sold").size() >= target);
                     } finally {
                         seller.destroyForcibly().waitFor();
                     }

@@ -77,7 +77,8 @@ class Load implements SmartLifecycle, ApplicationListener<AvailabilityChangeEven
                     }
                 } catch (LockNotAcquiredException refused) {
                     long now = System.nanoTime();
-                    voice.report(new Line(Kind.REFUSED, seat, 0, requestedAt, now, now, refused.reason() + " " + refused));
+                    voice.report(
+                            new Line(Kind.REFUSED, seat, 0, requestedAt, now, now, refused.reason() + " " + refused));
                 }
             }
         } catch (InterruptedException | RuntimeException failure) {

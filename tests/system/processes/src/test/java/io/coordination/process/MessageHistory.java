@@ -88,7 +88,8 @@ final class MessageHistory {
         return published(from, Long.MAX_VALUE).stream()
                 .filter(message -> {
                     int number = Objects.requireNonNull(numbers.get(message));
-                    return !processLog.received.get(number) && (due.contains(message) || processLog.pastOfReceived.get(number));
+                    return !processLog.received.get(number)
+                            && (due.contains(message) || processLog.pastOfReceived.get(number));
                 })
                 .collect(Collectors.toCollection(TreeSet::new));
     }

@@ -27,7 +27,9 @@ final class MessageLossChecker {
         long now = System.nanoTime();
         for (String publisher : cluster.nodes) {
             // A later line shows that the lines about earlier messages have been read
-            cluster.await(publisher + " receives messages from other instances", () -> history.progress().hasReported(publisher, Kind.HEARD, now));
+            cluster.await(
+                    publisher + " receives messages from other instances",
+                    () -> history.progress().hasReported(publisher, Kind.HEARD, now));
         }
         try {
             cluster.await(node + " has all messages", () -> missed(child, now).isEmpty());

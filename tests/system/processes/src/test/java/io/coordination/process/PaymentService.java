@@ -49,7 +49,8 @@ final class PaymentService {
         if (request.get(0).equals("refund")) {
             jdbc.update(REFUND, parameters);
         } else if (Boolean.TRUE.equals(jdbc.queryForObject(CHARGE, Boolean.class, parameters))) {
-            throw new IllegalStateException("The charge " + request.get(1) + " is rejected: it has already been refunded.");
+            throw new IllegalStateException(
+                    "The charge " + request.get(1) + " is rejected: it has already been refunded.");
         }
         Thread.sleep(ThreadLocalRandom.current().nextInt(MAX_RESPONSE_DELAY_MILLIS));
         return "done";

@@ -122,7 +122,8 @@ final class RollingUpdate {
         return value.name().toLowerCase(Locale.ROOT);
     }
 
-    private static boolean passes(Product released, Product current, Store store, @Nullable LinkType way, PrintStream out) {
+    private static boolean passes(
+            Product released, Product current, Store store, @Nullable LinkType way, PrintStream out) {
         String name = released.name() + "-" + name(store) + (way == null ? "" : "-" + name(way));
         try (Cluster cluster = start("update-" + name, store, way, released)) {
             RollingUpdate update = new RollingUpdate(cluster, way, out);
@@ -164,7 +165,8 @@ final class RollingUpdate {
             details = "; at most " + Collections.max(pauses, Comparator.comparing(Pause::length));
             pauses.stream()
                     .filter(pause -> !pause.isExplained())
-                    .forEach(pause -> history.addViolation("The pause is longer than the restart explains: " + pause + "."));
+                    .forEach(pause ->
+                            history.addViolation("The pause is longer than the restart explains: " + pause + "."));
             if (way != null) {
                 cluster.nodes.forEach(lossChecker::awaitAll);
             }

@@ -95,7 +95,8 @@ class ShippedOnceTests {
     }
 
     private static long unhandled(Applications shop, String table) {
-        return shop.queryLong("select count(*) from (select id from orders except select order_id from " + table + ") o");
+        return shop.queryLong(
+                "select count(*) from (select id from orders except select order_id from " + table + ") o");
     }
 
     private static void assertShippedOnceAndInOrder(Applications shop) {
@@ -112,7 +113,8 @@ class ShippedOnceTests {
         assertThat(shop.jdbc.queryForList("select order_id from audit except select id from orders"))
                 .as("audited orders that were rolled back")
                 .isEmpty();
-        assertThat(shop.queryLong("select min(n) from (select count(distinct node) as n from orders group by customer) c"))
+        assertThat(shop.queryLong(
+                        "select min(n) from (select count(distinct node) as n from orders group by customer) c"))
                 .as("processes that published orders of one customer")
                 .isGreaterThan(1);
     }

@@ -91,7 +91,8 @@ final class Soak {
             cluster.awaitProgress(Cluster.NODES);
             cluster.awaitLeader();
         } catch (IllegalStateException | UncheckedIOException stuck) {
-            cluster.history().addViolation("Not all instances made progress after " + roundFaults + ": " + stuck.getMessage());
+            cluster.history()
+                    .addViolation("Not all instances made progress after " + roundFaults + ": " + stuck.getMessage());
         }
         cluster.check();
         return roundFaults.toString();

@@ -37,7 +37,8 @@ class TransferTests {
     }
 
     private static void checkAccounts(Applications bank) {
-        assertThat(bank.queryLong("select sum(balance) from account")).isEqualTo(BankInstance.ACCOUNTS * OPENING_BALANCE);
+        assertThat(bank.queryLong("select sum(balance) from account"))
+                .isEqualTo(BankInstance.ACCOUNTS * OPENING_BALANCE);
         assertThat(bank.jdbc.queryForList(
                         "select * from account a where balance <> ? + (select coalesce(sum(amount), 0) from booking where account = a.id)",
                         OPENING_BALANCE))

@@ -57,7 +57,8 @@ class StompJsTests {
     void clientReceivesTheReasonForAnError() throws Exception {
         try (TestHub hub = TestHub.trusting()) {
             assertThat(node.run("stomp-js-client.js", hub.endpoint().toString()))
-                    .contains("ERROR Transactions are not supported: cannot process BEGIN." + " / Transactions are not supported: cannot process BEGIN.");
+                    .contains("ERROR Transactions are not supported: cannot process BEGIN."
+                            + " / Transactions are not supported: cannot process BEGIN.");
             assertThat(hub.nextEnd().nextViolation().cause()).isEqualTo(Cause.MALFORMED);
         }
     }

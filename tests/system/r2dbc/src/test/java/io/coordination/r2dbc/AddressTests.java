@@ -145,7 +145,9 @@ class AddressTests {
     void customFactoryIsRejectedWithWorkingAdvice() {
         Postgres database = Postgres.create("custom");
         ConnectionFactory customFactory = ConnectionFactories.get(database.r2dbcUrl());
-        String[] suggestedProperties = {"spring.datasource.url=" + database.jdbcUrl(), "spring.datasource.username=postgres"};
+        String[] suggestedProperties = {
+            "spring.datasource.url=" + database.jdbcUrl(), "spring.datasource.username=postgres"
+        };
 
         assertThatThrownBy(withBean(Bank.with(), ConnectionFactory.class, customFactory)::run)
                 .rootCause()

@@ -132,7 +132,8 @@ class TransactionTests {
         Mono<Long> first = isOperation ? accounts.operation(id, token) : accounts.locked(id, token);
         Mono<Long> later = accounts.newTransaction(accounts.lockedWithoutWait(id, token));
 
-        accounts.transaction(first.flatMap(outerToken -> Flux.concat(first, later, accounts.lockedWithoutWait(id, token))
+        accounts.transaction(first.flatMap(outerToken -> Flux.concat(
+                                first, later, accounts.lockedWithoutWait(id, token))
                         .doOnNext(reentered -> assertThat(reentered).isEqualTo(outerToken))
                         .then(Mono.fromRunnable(
                                 () -> assertThat(locks.status(resource)).isPresent()))))

@@ -164,7 +164,8 @@ class TwoInstancesTests {
     @Test
     void oneInstanceLeads() {
         await().until(() -> instances.stream()
-                        .filter(instance -> instance.getBean(InstanceCoordinator.class).isLeader("audit"))
+                        .filter(instance ->
+                                instance.getBean(InstanceCoordinator.class).isLeader("audit"))
                         .count()
                 == 1);
     }

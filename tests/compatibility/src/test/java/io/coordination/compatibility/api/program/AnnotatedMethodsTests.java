@@ -63,7 +63,8 @@ class AnnotatedMethodsTests {
     }
 
     @Test
-    void stateChangesArePublishedAsEvents(@Autowired AtomicStateManager<String, String> door) throws InterruptedException {
+    void stateChangesArePublishedAsEvents(@Autowired AtomicStateManager<String, String> door)
+            throws InterruptedException {
         door.fire("open").orThrow();
         await().until(() -> tickets.log().contains("door, door, is open"));
     }

@@ -185,7 +185,11 @@ class MessagesTests {
                                 .toList(),
                         status.subscribers().stream()
                                 .map(progress -> new MessagesStatus.SubscriberProgress(
-                                        progress.name(), progress.topic(), progress.waiting(), progress.running(), progress.attempt()))
+                                        progress.name(),
+                                        progress.topic(),
+                                        progress.waiting(),
+                                        progress.running(),
+                                        progress.attempt()))
                                 .toList(),
                         status.heldBack().stream()
                                 .limit(MessagesStatus.MOST_HELD_BACK)
@@ -232,7 +236,8 @@ class MessagesTests {
             throw new IllegalStateException("not yet");
         }));
         start();
-        PublishOptions shortConfirmation = NO_WAIT.withGuarantee(Guarantee.HANDLED).withConfirmWithin(Duration.ofMillis(10));
+        PublishOptions shortConfirmation =
+                NO_WAIT.withGuarantee(Guarantee.HANDLED).withConfirmWithin(Duration.ofMillis(10));
 
         var unconfirmed = one.publish("seats", "A-12", shortConfirmation).toCompletableFuture();
         cluster.time.advance(SECOND);

@@ -77,7 +77,8 @@ class ObservationsTests {
         new OperationMeters("purchases").bindTo(meters);
         StateMeters stateMeters = new StateMeters(() -> ObservationRegistry.NOOP);
         stateMeters.bindTo(meters);
-        try (StateManagers states = StateManagers.builder().observer(stateMeters).build()) {
+        try (StateManagers states =
+                StateManagers.builder().observer(stateMeters).build()) {
             AtomicStateManager<String, String> door = states.start(StateDefinition.<String, String>named("door")
                     .initial("closed")
                     .ends("open")

@@ -22,7 +22,8 @@ class OtherInstanceTests {
     private static final Resource SEAT = Resource.of("seat", "A-12");
 
     @Test
-    void lockHeldByOtherInstanceExcludesApplication(DistributedLockManager locks, OtherInstance other) throws Exception {
+    void lockHeldByOtherInstanceExcludesApplication(DistributedLockManager locks, OtherInstance other)
+            throws Exception {
         HeldLock held = other.holds("seat", "A-12");
         assertThat(locks.tryAcquire(SEAT, LockOptions.defaults())).isEmpty();
         other.releases("seat", "A-12");
@@ -59,8 +60,8 @@ class OtherInstanceTests {
         other.disconnects();
         assertThatExceptionOfType(LockNotAcquiredException.class)
                 .isThrownBy(() -> locks.acquire(free))
-                .satisfies(
-                        unavailable -> assertThat(unavailable.reason()).isEqualTo(LockNotAcquiredException.Reason.STORE_UNAVAILABLE));
+                .satisfies(unavailable ->
+                        assertThat(unavailable.reason()).isEqualTo(LockNotAcquiredException.Reason.STORE_UNAVAILABLE));
         other.reconnects();
         locks.run(free, lease -> other.assertLocked("report"));
     }

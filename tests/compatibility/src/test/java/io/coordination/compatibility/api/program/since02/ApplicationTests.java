@@ -148,7 +148,8 @@ class ApplicationTests {
 
         assertThat(answer).isEqualTo(new DeadLettersEndpoint.GivenAgain(1, answer.outcome()));
         assertThat(answer.given()).isOne();
-        awaitWithTimeout().untilAsserted(
+        awaitWithTimeout()
+                .untilAsserted(
                         () -> assertThat(beans.getBean(Shop.class).attempts).containsExactly("17", "17"));
         assertThat(audit).extracting("auditEvent.principal").containsExactly(OPERATOR.name(), OPERATOR.name());
     }

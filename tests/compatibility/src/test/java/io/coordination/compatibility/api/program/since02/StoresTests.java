@@ -144,7 +144,8 @@ class StoresTests {
                 .transition(
                         "new",
                         "paid",
-                        transition -> transition.on("pay").then("charge", context -> log.add("charge " + context.key())))
+                        transition ->
+                                transition.on("pay").then("charge", context -> log.add("charge " + context.key())))
                 .build();
 
         try (StateManagers managers = StateManagers.builder()
@@ -163,7 +164,9 @@ class StoresTests {
                 assertThat(log).containsExactly("charge 17");
             });
 
-            awaitWithTimeout().untilAsserted(() -> assertThat(log).containsExactlyInAnyOrder("charge 17", "is paid", "stays true"));
+            awaitWithTimeout()
+                    .untilAsserted(
+                            () -> assertThat(log).containsExactlyInAnyOrder("charge 17", "is paid", "stays true"));
         }
     }
 
