@@ -1,0 +1,184 @@
+package io.coordination.tutorial;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.coordination.test.network.Ports;
+import io.coordination.tutorial.Step.Command;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.awaitility.core.ThrowingRunnable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Takes the files and the curl commands from the tutorial, and compares the results with the output that it shows. */
+class TutorialTests {
+
+    private static final Pattern TICK = Pattern.compile("Report for (\\S+): 6 orders");
+    private static final String STARTED = "Started ShopApplication";
+    private static final String PORT_OF_B = "--server.port=8081";
+
+    private final List<Program> instances = new ArrayList<>();
+    private Database database;
+    private Project project;
+
+    @BeforeEach
+    void startDatabase(@TempDir Path folder) throws IOException, SQLException {
+        Ports ports = new Ports(ProcessHandle.current().pid());
+        int databasePort = ports.next();
+        database = new Database(databasePort);
+        project = new Project(folder, Map.of(8080, ports.next(), 8081, ports.next(), 9092, databasePort));
+    }
+
+    @AfterEach
+    void stopAll() {
+        instances.forEach(Program::kill);
+        database.close();
+    }
+
+    /** One test, because each step builds on the files and the data of the previous ones. */
+    @Test
+    void eachStepHasTheOutcomeThatItShows() throws Exception {
+        List<Step> steps = Step.readAll();
+        assertThat(steps).extracting(step -> step.commands().size()).containsExactly(1, 1, 2, 0, 3, 2, 1);
+
+        sellsTwiceWithoutALock(steps.get(0));
+        sellsOnceWithALock(steps.get(1));
+        twoInstancesNeedAStore(steps.get(2));
+        eachTickRunsOnce(steps.get(3));
+        refundsAfterAKill(steps.get(4));
+        shipsEachOrderOnce(steps.get(5));
+        pageShowsTheHolder(steps.get(6));
+    }
+
+    private void sellsTwiceWithoutALock(Step step) throws Exception {
+        rebuild(step);
+        start("a").awaitOutput(STARTED);
+        assertSoldTwice(step.command(0));
+    }
+
+    private void sellsOnceWithALock(Step step) throws Exception {
+        rebuild(step);
+        start("a").awaitOutput(STARTED);
+        assertThat(run(step.command(0))).containsOnlyOnce("bought");
+    }
+
+    private void twoInstancesNeedAStore(Step step) throws Exception {
+        start("b", PORT_OF_B).awaitOutput(STARTED);
+        assertSoldTwice(step.command(0));
+
+        restartBoth(step);
+        assertThat(run(step.command(1))).containsOnlyOnce("bought");
+    }
+
+    private void eachTickRunsOnce(Step step) throws Exception {
+        restartBoth(step);
+        int whileStarting = ticks().size();
+        eventually(() -> assertThat(ticks()).hasSizeGreaterThanOrEqualTo(whileStarting + 2));
+        for (Program instance : instances) {
+            instance.stop();
+        }
+        assertThat(ticks()).doesNotHaveDuplicates();
+    }
+
+    private void refundsAfterAKill(Step step) throws Exception {
+        restartBoth(step);
+        database.holdOrders();
+        run(step.command(0));
+        assertThat(instances.get(0).awaitExit()).contains("Charged Ada").doesNotContain("Refunded");
+        database.releaseOrders();
+
+        instances.get(1).awaitOutput("Refunded Ada for the piano");
+        assertThat(run(step.command(1))).isEqualTo("Ada refunded\n");
+        assertThat(run(step.command(2))).contains("bought");
+    }
+
+    private void shipsEachOrderOnce(Step step) throws Exception {
+        restartBoth(step);
+        run(step.command(0));
+        eventually(() -> assertThat(logs().lines().filter(line -> line.contains("Shipped the")))
+                .hasSizeGreaterThanOrEqualTo(4));
+        eventually(() -> assertThat(run(step.command(1)).lines()).hasSize(4).doesNotHaveDuplicates());
+    }
+
+    private void pageShowsTheHolder(Step step) throws Exception {
+        restartBoth(step);
+        database.holdOrders();
+        Program buyers = project.startShell(step.command(0).script());
+
+        String page = "curl --fail localhost:8080/actuator/coordinationpage -H Accept:";
+        assertThat(project.startShell(page + "text/html").awaitExit()).containsIgnoringCase("<html");
+        eventually(
+                () -> assertThat(project.startShell(page + "application/json").awaitExit())
+                        .contains("clock", "sales-report", "shipping", "Checkout.buy"));
+        database.releaseOrders();
+        assertShown(step.command(0), buyers.awaitExit());
+    }
+
+    private void assertSoldTwice(Command command) throws Exception {
+        database.holdOrders();
+        Program buyers = project.startShell(command.script());
+        eventually(() -> assertThat(database.heldOrders()).isEqualTo(2));
+        database.releaseOrders();
+        assertShown(command, buyers.awaitExit());
+    }
+
+    private String run(Command command) throws Exception {
+        String output = project.startShell(command.script()).awaitExit();
+        assertShown(command, output);
+        return output;
+    }
+
+    /** Concurrent requests end in any order, and any customer may win. */
+    private static void assertShown(Command command, String output) {
+        assertThat(withoutCustomers(output))
+                .as(command.script())
+                .containsExactlyInAnyOrderElementsOf(withoutCustomers(command.output()));
+    }
+
+    private static List<String> withoutCustomers(String output) {
+        return output.replaceAll("Ada|Ben|Eve", "CUSTOMER").lines().toList();
+    }
+
+    private void rebuild(Step step) throws Exception {
+        for (Program instance : instances) {
+            instance.stop();
+        }
+        instances.clear();
+        project.build(step);
+    }
+
+    private void restartBoth(Step step) throws Exception {
+        rebuild(step);
+        start("a");
+        start("b", PORT_OF_B);
+        for (Program instance : instances) {
+            instance.awaitOutput(STARTED);
+        }
+    }
+
+    private Program start(String name, String... arguments) throws IOException {
+        Program instance = project.startShop(name, arguments);
+        instances.add(instance);
+        return instance;
+    }
+
+    private String logs() throws IOException {
+        return instances.get(0).output() + instances.get(1).output();
+    }
+
+    private List<String> ticks() throws IOException {
+        return TICK.matcher(logs()).results().map(report -> report.group(1)).toList();
+    }
+
+    private static void eventually(ThrowingRunnable assertion) {
+        await().atMost(Program.TIMEOUT).untilAsserted(assertion);
+    }
+}
