@@ -49,6 +49,7 @@
                 <module>system/migrations</module>
                 <module>system/stacks</module>
                 <module>system/r2dbc</module>
+                <module>system/tutorial</module>
             </modules>
         </profile>
     </profiles>

@@ -52,7 +52,10 @@ class ExamplesTests {
 
     @TestFactory
     Stream<DynamicTest> examplesRunAndCallTheShop(@TempDir Path classes) throws IOException {
-        List<Example> examples = Example.findAll("java");
+        List<Example> examples = Example.findAll("java").stream()
+                // TutorialTests runs the files of the tutorial, which are complete classes
+                .filter(example -> !example.page().endsWith("tutorial.md"))
+                .toList();
         assertThat(compile(examples.stream().map(ExampleClass::new).toList(), classes))
                 .isEmpty();
         return examples.stream()
