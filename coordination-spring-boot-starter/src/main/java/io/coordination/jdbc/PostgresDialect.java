@@ -40,7 +40,7 @@ record PostgresDialect() implements Dialect {
     private static final String FLUSH =
             "set_config('synchronous_commit', replace(current_setting('synchronous_commit'), 'off', 'on'), true)";
 
-    /** A single expression with the settings for statements that grant locks. */
+    /** A single expression that applies the settings for statements that grant locks. */
     private static final String GRANT_SETTINGS = "(" + LOCK_TIMEOUT + " || " + FLUSH + ")";
 
     /**
