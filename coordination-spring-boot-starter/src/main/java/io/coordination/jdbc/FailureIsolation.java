@@ -116,8 +116,7 @@ final class FailureIsolation {
             if (found.contains(each.resource())) {
                 each.result()
                         .completeExceptionally(
-                                new SQLTransientException("Another transaction has locked the row of the lock "
-                                        + each.resource() + ". Commit it, or roll it back."));
+                                new SQLTransientException("Another transaction has locked the row of the lock " + each.resource() + ". Commit it, or roll it back."));
             } else {
                 rest.add(each);
             }
