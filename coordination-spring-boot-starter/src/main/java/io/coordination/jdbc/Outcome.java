@@ -31,16 +31,16 @@ final class Outcome implements TransactionSynchronization {
     }
 
     /**
-     * Adds a listener that is called after existing listeners, with whether the work written so far was committed.
-     * Running the result removes the listener.
+     * Adds a listener that runs after the existing ones and receives whether the work written so far was committed.
+     * Returns a callback that removes the listener.
      */
     static Runnable addListener(Consumer<Boolean> onCompletion) {
         return register(new Outcome(LOWEST_PRECEDENCE, status -> onCompletion.accept(status == STATUS_COMMITTED)));
     }
 
     /**
-     * Adds a listener that is called before existing listeners, with whether the transaction was or may have been
-     * committed. Running the result removes the listener.
+     * Adds a listener that runs before the existing ones and receives whether the transaction may have been committed.
+     * Returns a callback that removes the listener.
      */
     static Runnable addListenerFirst(Consumer<Boolean> onCompletion) {
         return register(
