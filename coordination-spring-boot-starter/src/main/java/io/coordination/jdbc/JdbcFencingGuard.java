@@ -72,8 +72,8 @@ public final class JdbcFencingGuard implements Fence {
      * Checks the token of each resource of a lease, in acquisition order; see {@link #check(Resource, FencingToken)}.
      */
     public void check(Lease lease) {
-        for (Lease each : lease.byResource().values()) {
-            check(each.resource(), each.token());
+        for (Lease resourceLease : lease.byResource().values()) {
+            check(resourceLease.resource(), resourceLease.token());
         }
     }
 
@@ -99,9 +99,9 @@ public final class JdbcFencingGuard implements Fence {
     @Override
     public void shutOut(Resource resource, FencingToken token) {
         List<IllegalStateException> missingTableErrors = new ArrayList<>();
-        for (HighWaterMarks each : tokens) {
+        for (HighWaterMarks marks : tokens) {
             try {
-                each.raiseOutside(key(resource), token.value() + 1, errorPrefix(resource), SHUT_OUT_TIMEOUT);
+                marks.raiseOutside(key(resource), token.value() + 1, errorPrefix(resource), SHUT_OUT_TIMEOUT);
             } catch (IllegalStateException missing) {
                 missingTableErrors.add(missing);
             }
