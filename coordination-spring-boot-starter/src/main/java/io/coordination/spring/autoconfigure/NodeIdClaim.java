@@ -58,7 +58,7 @@ final class NodeIdClaim implements SmartLifecycle, AutoCloseable {
     }
 
     /**
-     * Returns the store failure that occurred during {@link #take}, so that startup need not wait for the store a
+     * Returns the store failure that occurred during {@link #acquire}, so that startup need not wait for the store a
      * second time.
      */
     Optional<RuntimeException> failure() {
