@@ -66,6 +66,6 @@ public enum JsonLibrary {
     }
 
     private static IllegalStateException missingJacksonException() {
-        return new IllegalStateException("The application must have Jackson. " + HOW_TO_ADD);
+        return new IllegalStateException("Jackson must be on the classpath. " + HOW_TO_ADD);
     }
 }
