@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
  * has its own logger, so that users can turn off the warning where this behavior is intended.
  *
  * @param members the other instances that are known at startup
- * @param isEmbedded whether the database is embedded, and so ends with this process
+ * @param isEmbedded whether the database is embedded, so that its data does not outlive this process
  */
 record ExactlyOnceWarnings(CoordinationProperties properties, List<Member> members, BooleanSupplier isEmbedded) {
 
