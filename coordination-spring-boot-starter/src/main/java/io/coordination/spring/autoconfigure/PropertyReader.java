@@ -224,8 +224,8 @@ final class PropertyReader extends AbstractBindHandler {
     private void checkNames(Bindable<?> target, BindContext context) throws Exception {
         try {
             unboundElementsHandler.onFinish(PropertyNames.ROOT, target, context, null);
-        } catch (UnboundConfigurationPropertiesException unbound) {
-            unbound.getUnboundProperties().stream()
+        } catch (UnboundConfigurationPropertiesException failure) {
+            failure.getUnboundProperties().stream()
                     .filter(property -> !problems.containsKey(property.getName()))
                     .forEach(this::unbound);
         }
