@@ -104,13 +104,13 @@ final class AnnotatedMethods implements JobFinder {
         // The target class of a repository does not implement the interface that carries the annotation
         Method method = isIntercepted(specific) ? specific : invocation.getMethod();
         List<String> problems = new ArrayList<>();
-        AnnotatedMethod read = read(method, targetClass, problems);
+        AnnotatedMethod annotated = read(method, targetClass, problems);
         if (!problems.isEmpty()) {
             String location = MethodNames.describe(method, targetClass);
             throw new InvalidAnnotationException(
                     problems.stream().map(problem -> location + ": " + problem).toList());
         }
-        return Signatures.isCoroutine(method) ? CoroutineCall.of(method, read) : read.call(transaction);
+        return Signatures.isCoroutine(method) ? CoroutineCall.of(method, annotated) : annotated.call(transaction);
     }
 
     @Override

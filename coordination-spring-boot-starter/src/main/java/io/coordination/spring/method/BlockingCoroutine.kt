@@ -29,8 +29,8 @@ internal object BlockingCoroutine {
      */
     @JvmStatic
     fun onSubscription(bean: Any?, method: Method, arguments: Array<Any?>, lease: Lease?): Any =
-        Mono.deferContextual { surroundings ->
-            val context = Context.of(surroundings).delete(OperationContext::class.java)
+        Mono.deferContextual { contextView ->
+            val context = Context.of(contextView).delete(OperationContext::class.java)
             Mono.fromCallable {
                 run(bean, method, arguments, if (lease == null) context else LeaseContext.with(context, lease))
             }

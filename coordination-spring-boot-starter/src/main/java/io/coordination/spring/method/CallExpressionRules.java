@@ -86,7 +86,7 @@ final class CallExpressionRules {
         if (node instanceof Assign || node instanceof OpInc || node instanceof OpDec) {
             violations.add("modifies a value, but must be read-only. To compare, write ==");
         } else if (node instanceof VariableReference) {
-            variable(node.toStringAST());
+            checkVariable(node.toStringAST());
         } else if (node instanceof FunctionReference) {
             violations.add("calls an unknown function: " + node.toStringAST());
         } else if (node instanceof BeanReference
@@ -137,7 +137,7 @@ final class CallExpressionRules {
         return type != null ? type : indexedParameters.getOrDefault(node.toStringAST(), ResolvableType.NONE);
     }
 
-    private void variable(String variable) {
+    private void checkVariable(String variable) {
         hasReference = true;
         if (namedParameters.containsKey(variable)
                 || indexedParameters.containsKey(variable)

@@ -37,8 +37,8 @@ record DeclaredLock(
         }
         List<String> keys = key.keys(invocation);
         List<Resource> resources = new ArrayList<>(keys.size());
-        for (String each : keys) {
-            resources.add(Resource.of(name, each));
+        for (String value : keys) {
+            resources.add(Resource.of(name, value));
         }
         return resources;
     }
@@ -54,7 +54,7 @@ record DeclaredLock(
                 MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY).stream(WithLock.class)
                         .toList();
         List<WithLock> nearest = candidates.stream()
-                .filter(each -> each.getAggregateIndex() == candidates.get(0).getAggregateIndex())
+                .filter(candidate -> candidate.getAggregateIndex() == candidates.get(0).getAggregateIndex())
                 .map(MergedAnnotation::synthesize)
                 .distinct()
                 .toList();

@@ -52,7 +52,7 @@ final class DefaultNames {
         Usage usage = new Usage(beanName, target, location, lock != null && lock.waits());
         if (annotated.declaredLocks().stream().anyMatch(DeclaredLock::hasDefaultName)) {
             String name = MethodNames.name(method);
-            Usage other = other(locks, name, usage);
+            Usage other = findConflict(locks, name, usage);
             if (other != null && other.waits() && usage.waits()) {
                 log.warn("{}: {}", location, conflictMessage("lock", name, other, "one waits while the other runs"));
             } else if (other != null) {
@@ -65,7 +65,7 @@ final class DefaultNames {
                 && Objects.requireNonNull(AnnotatedElementUtils.findMergedAnnotation(method, AtomicOperation.class))
                         .name()
                         .isEmpty()) {
-            Usage other = other(operations, operation.name(), usage);
+            Usage other = findConflict(operations, operation.name(), usage);
             if (other != null) {
                 problems.add(conflictMessage(
                         "operation", operation.name(), other, "calls with equal ids count as the same operation"));
@@ -73,7 +73,7 @@ final class DefaultNames {
         }
     }
 
-    private static @Nullable Usage other(Map<String, Usage> usages, String name, Usage usage) {
+    private static @Nullable Usage findConflict(Map<String, Usage> usages, String name, Usage usage) {
         Usage first = usages.putIfAbsent(name, usage);
         return first == null || first.isSameAs(usage) ? null : first;
     }
