@@ -39,7 +39,7 @@ final class SubscriptionWait {
         isWaiting.set(true);
     }
 
-    /** Returns immediately before {@link #begin} is called, and once the wait has ended for any thread. */
+    /** Does not block if {@link #begin} has not been called yet, or if the wait has already ended for any thread. */
     void await() {
         if (!isWaiting.get()) {
             return;
