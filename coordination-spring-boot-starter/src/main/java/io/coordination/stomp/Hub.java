@@ -200,10 +200,10 @@ final class Hub {
             connection.after(Limits.CLOSE_TIMEOUT, connection::close);
         }
 
-        private void respond(String handleRequest) {
+        private void respond(String response) {
             hasResponded = true;
             loop.cancel(connection);
-            connection.write(handleRequest);
+            connection.write(response);
         }
 
         @Override
