@@ -12,7 +12,7 @@ import org.springframework.util.ReflectionUtils;
  */
 final class Mocks {
 
-    private static final @Nullable Method MOCKING_DETAILS_METHOD = details();
+    private static final @Nullable Method MOCKING_DETAILS_METHOD = findMockingDetailsMethod();
 
     private Mocks() {}
 
@@ -29,7 +29,7 @@ final class Mocks {
         return Boolean.TRUE.equals(ReflectionUtils.invokeMethod(Objects.requireNonNull(method), details));
     }
 
-    private static @Nullable Method details() {
+    private static @Nullable Method findMockingDetailsMethod() {
         try {
             Class<?> mockito = ClassUtils.forName("org.mockito.Mockito", Mocks.class.getClassLoader());
             return ReflectionUtils.findMethod(mockito, "mockingDetails", Object.class);

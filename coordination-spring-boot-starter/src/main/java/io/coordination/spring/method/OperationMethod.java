@@ -145,8 +145,8 @@ record OperationMethod(
             checkFlux(settings.apply(OperationOptions.defaults()), problems);
         }
         Supplier<OperationOptions> options = SingletonSupplier.of(() -> {
-            OperationOptions all = settings.apply(executor.get().defaultOptions());
-            return result == ReturnType.FLUX ? withoutRetriesOrJoin(all) : all;
+            OperationOptions merged = settings.apply(executor.get().defaultOptions());
+            return result == ReturnType.FLUX ? withoutRetriesOrJoin(merged) : merged;
         });
         DurableMethod durable = durableMethods.read(annotation, name, rollback, lock, attributes);
         var declared = new OperationGraph.Declaration(name, hasId, dependencyNames);
