@@ -86,7 +86,7 @@ public final class SynchronizerBuilder {
 
     /** Also retains dead letters, so that they can be redelivered to their subscribers. */
     public SynchronizerBuilder keepDeadLetters(KeptDeadLetters value) {
-        keptDeadLetters = Objects.requireNonNull(value, "kept");
+        keptDeadLetters = Objects.requireNonNull(value, "keptDeadLetters");
         return this;
     }
 
@@ -113,7 +113,7 @@ public final class SynchronizerBuilder {
 
     /**
      * Sets how long {@link CrossInstanceSynchronizer#close} waits for the other instances to receive all messages; 5 s
-     * by default. It waits a fifth of this time for durable messages, which remain in the outbox.
+     * by default. For durable messages, which remain in the outbox, it waits only a fifth of this time.
      */
     public SynchronizerBuilder farewell(Duration value) {
         farewell = Objects.requireNonNull(value, "farewell");
@@ -136,7 +136,7 @@ public final class SynchronizerBuilder {
      */
     public SynchronizerBuilder publishing(
             Map<String, Publishing> byTopic, UnaryOperator<String> keyResolver, Transactions value) {
-        topicKeyResolver = Objects.requireNonNull(keyResolver, "keyOf");
+        topicKeyResolver = Objects.requireNonNull(keyResolver, "keyResolver");
         topics = new HashMap<>(byTopic);
         topics.values().removeIf(publishing -> publishing == Publishing.NOW);
         transactions = Objects.requireNonNull(value, "transactions");
