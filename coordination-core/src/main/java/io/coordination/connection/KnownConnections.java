@@ -35,7 +35,7 @@ final class KnownConnections {
 
     private record Owner(ProcessId process, Map<String, ReceivedReport> connections) {}
 
-    /** @param at the time of receipt, in nanoseconds */
+    /** @param receivedAt the time of receipt, in nanoseconds */
     record ReceivedReport(Report report, long at) {}
 
     KnownConnections(Callbacks callbacks) {

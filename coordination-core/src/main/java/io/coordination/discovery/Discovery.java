@@ -71,7 +71,7 @@ public final class Discovery {
     private long writeAt = Alarm.NEVER;
     private long earliestReadAt;
 
-    /** Creates a discovery that links with every registered process. */
+    /** Creates a {@code Discovery} that links with every registered process. */
     public Discovery(
             ProcessId self,
             String cluster,
@@ -85,8 +85,8 @@ public final class Discovery {
     }
 
     /**
-     * Creates a discovery with the given link security. The scheduler must use the same time scale as {@code time}. The
-     * workers may block, and need four threads.
+     * Creates a {@code Discovery} with the given link security. The scheduler must use the same time scale as
+     * {@code time}. The workers may block, and need four threads.
      *
      * @throws LinkException if this runtime cannot generate a TLS key
      */

@@ -19,7 +19,7 @@ import org.slf4j.Logger;
  * Detects and logs the instances that stay registered without a link. Time advances only with this process's renewals,
  * so neither a pause nor a store outage makes an instance count as unreachable.
  *
- * <p>{@link #update} must be called by one thread at a time; {@link #among} is thread-safe.
+ * <p>{@link #update} must be called by one thread at a time; {@link #filterUnreachable} is thread-safe.
  */
 final class UnreachableInstances {
 
