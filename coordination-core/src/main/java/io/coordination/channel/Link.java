@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The protocol state machine for one end of a link, from the opening of its pipe until it ends. It performs no I/O: the
- * time is passed in with every event, {@link #next} returns the frames to write, and {@link #due} returns the time of
- * the next {@link #tick}. Not thread-safe.
+ * time is passed in with every event, {@link #next} returns the frames to write, and {@link #nextTickAt} returns the
+ * time of the next {@link #tick}. Not thread-safe.
  */
 final class Link {
 

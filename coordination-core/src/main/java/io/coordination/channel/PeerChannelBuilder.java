@@ -63,7 +63,7 @@ public final class PeerChannelBuilder {
         return this;
     }
 
-    /** Sets the name of the cluster. Only processes of the same cluster link. */
+    /** Sets the name of the cluster. Processes connect to each other only if they are in the same cluster. */
     public PeerChannelBuilder cluster(String cluster) {
         this.cluster = Objects.requireNonNull(cluster, "cluster");
         return this;
