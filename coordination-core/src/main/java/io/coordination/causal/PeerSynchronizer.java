@@ -243,7 +243,7 @@ final class PeerSynchronizer implements CrossInstanceSynchronizer {
     private void changed(MemberChange change) {
         ProcessId unlinked = change.unlinked();
         ProcessId linked = change.linked();
-        // Its stop notice or goodbye may be lost, and releases 0.1 and 0.2 send no notice
+        // The stop notice or goodbye of the process may be lost, and releases 0.1 and 0.2 send no notice
         ProcessId stopped = change.stopped();
         stepper.act(now -> {
             if (isStarted && unlinked != null) {
