@@ -7,8 +7,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Tracks instances that may be running but do not count yet, because this process has not learned that they have
- * joined. No message is discarded while an instance is awaited. Each instance is awaited for at most
+ * Tracks instances that may be running but are not yet treated as participants, because this process has not learned
+ * that they have joined. No message is discarded while an instance is awaited. Each instance is awaited for at most
  * {@link MessageSettings#patience()}, and no publisher waits for it.
  */
 final class AwaitedNodes {

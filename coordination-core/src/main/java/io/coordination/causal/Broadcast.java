@@ -152,7 +152,8 @@ final class Broadcast {
         }
         remote.linked = true;
         if (!remote.isJoined()) {
-            // The remote process may have joined since the last link, so it counts until its next digest
+            // The remote process may have joined since the last link, so it is treated as a participant until its next
+            // digest arrives
             remote.phase = null;
         }
         processes.onLinksChanged();
@@ -242,11 +243,11 @@ final class Broadcast {
         if (message instanceof Published published) {
             arrivals.receive(from, published, joining.isJoined(), now);
         } else if (message instanceof Digest digest) {
-            digest(from, digest, now);
+            onDigest(from, digest, now);
         } else if (message instanceof ResendRequest request) {
             repair.respond(from, request);
         } else if (message instanceof Forgotten forgotten) {
-            forgotten(from, forgotten, now);
+            onForgotten(from, forgotten, now);
         } else if (message instanceof CutRequest request && remote(from, now) != null) {
             cutRequests.onRequest(from, request, phase(), now);
         } else if (message instanceof CutPart part && joining.receivePart(from, part, now)) {
@@ -254,7 +255,7 @@ final class Broadcast {
         }
     }
 
-    private void digest(ProcessId from, Digest digest, long now) {
+    private void onDigest(ProcessId from, Digest digest, long now) {
         RemoteProcess remote = remote(from, now);
         if (remote == null || digest.to() != processes.self.incarnation() || remote.isOutdated(digest)) {
             return;
@@ -283,7 +284,8 @@ final class Broadcast {
         if (remote.isJoined()) {
             awaited.onDigest(from, digest);
         } else if (remote.phase == Phase.RESYNCING) {
-            // Its donor may not reach this process. Without this wait, it could lack messages again after each cut
+            // The donor of the remote process may have no link to this process. Without this wait, the remote process
+            // could lack messages again after each cut
             awaited.add(from.nodeId(), now);
         }
         remote.departed.removeIf(process -> !remote.waitsFor(process));
@@ -328,7 +330,7 @@ final class Broadcast {
     }
 
     /** Called when another process no longer retains messages that this process has requested. */
-    private void forgotten(ProcessId from, Forgotten forgotten, long now) {
+    private void onForgotten(ProcessId from, Forgotten forgotten, long now) {
         RemoteProcess remote = processes.remotes.get(from);
         SenderLog log = processes.log(forgotten.sender());
         if (log == null || log == processes.own || remote == null || !joining.isJoined()) {

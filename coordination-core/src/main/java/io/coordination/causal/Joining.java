@@ -139,7 +139,7 @@ final class Joining {
         nextRequestAt(now);
     }
 
-    private void nextRequestAt(long nanos) {
+    private void scheduleRequest(long nanos) {
         nextRequestAt = nanos;
         outlet.wakeBy(nanos);
     }
@@ -154,7 +154,7 @@ final class Joining {
         return next != null || candidates.isEmpty() ? next : candidates.first();
     }
 
-    /** Among processes that start at the same time, the first by name does not wait for the others. */
+    /** Among processes that start at the same time, the process with the lowest id does not wait for the others. */
     private boolean isFirst(boolean isAlone, long now) {
         if (now - startedAt < (isAlone || hasFoundOthers() ? DISCOVERY_WAIT : LINK_WAIT)) {
             return false;
