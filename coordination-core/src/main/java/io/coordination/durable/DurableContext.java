@@ -18,7 +18,7 @@ import java.util.function.Supplier;
  * @param tableProblem supplies the reason why the store cannot be used, with a remedy, or empty if it is usable; throws
  *     an exception while that is unknown
  * @param handlers runs the listeners
- * @param unresponsiveTimeout how long messages that other instances have handled are retained for an unresponsive
+ * @param patience how long messages that other instances have handled are retained for an unresponsive
  *     instance
  * @param retention how long messages are retained on a topic without listeners
  */
