@@ -96,12 +96,12 @@ final class OutgoingFrames {
      * was in flight.
      */
     boolean onAcknowledged(long number) {
-        Frame.Message last = null;
+        Frame.Message newest = null;
         for (Frame.Message next = inFlight.peek(); next != null && next.number() <= number; next = inFlight.peek()) {
-            last = inFlight.remove();
-            inFlightBytes -= size(last);
+            newest = inFlight.remove();
+            inFlightBytes -= size(newest);
         }
-        return last != null && last.number() == number;
+        return newest != null && newest.number() == number;
     }
 
     /** Returns the frames to write next, in order. Empty if nothing is pending or the pending data must wait. */
