@@ -139,7 +139,7 @@ final class Joining {
         nextRequestAt(now);
     }
 
-    private void scheduleRequest(long nanos) {
+    private void nextRequestAt(long nanos) {
         nextRequestAt = nanos;
         outlet.wakeBy(nanos);
     }
