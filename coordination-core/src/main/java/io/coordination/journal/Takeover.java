@@ -155,8 +155,8 @@ final class Takeover {
                 attempt = context.read(id);
             }
             if (attempt.steps().isEmpty()) {
-                // The owner had already deleted the attempt and its verdict, so our verdict was inserted and must be
-                // deleted
+                // The owner had already deleted the attempt and its verdict, so the verdict inserted by this takeover
+                // must be deleted too
                 context.journal()
                         .get()
                         .write(first.steps().stream()
