@@ -147,9 +147,9 @@ final class GroupMember implements ElectionOutlet {
     void notifyCurrentState(Listeners.Registration listener, long now) {
         Leader currentLeader = status(now).leader();
         LeaderTerm currentTerm = term;
-        stepper.afterwards(() -> listener.enqueue(each -> each.changed(group, currentLeader), () -> {}));
+        stepper.afterwards(() -> listener.enqueue(target -> target.changed(group, currentLeader), () -> {}));
         if (currentTerm != null && currentTerm.isHeld()) {
-            stepper.afterwards(() -> listener.enqueue(each -> each.elected(currentTerm), () -> {}));
+            stepper.afterwards(() -> listener.enqueue(target -> target.elected(currentTerm), () -> {}));
         }
     }
 

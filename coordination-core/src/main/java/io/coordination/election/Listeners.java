@@ -20,7 +20,7 @@ final class Listeners implements ElectionObserver {
     private static final int MAX_PENDING_EVENTS = 10_000;
 
     private final Executor executor;
-    private final List<Registration> all = new CopyOnWriteArrayList<>();
+    private final List<Registration> registrations = new CopyOnWriteArrayList<>();
 
     Listeners(Executor executor) {
         this.executor = executor;
@@ -28,17 +28,17 @@ final class Listeners implements ElectionObserver {
 
     Registration add(LeadershipListener listener) {
         Registration registration = new Registration(listener);
-        all.add(registration);
+        registrations.add(registration);
         return registration;
     }
 
     @Override
     public void leader(String group, @Nullable Leader leader) {
-        all.forEach(listener -> listener.enqueue(target -> target.changed(group, leader), () -> {}));
+        registrations.forEach(listener -> listener.enqueue(target -> target.changed(group, leader), () -> {}));
     }
 
     List<Registration> all() {
-        return all;
+        return registrations;
     }
 
     /** Runs user code on the listener executor, or on the calling thread if the executor rejects it. */
