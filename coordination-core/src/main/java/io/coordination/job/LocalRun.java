@@ -15,7 +15,7 @@ final class LocalRun {
     private boolean mayHaveLocked;
     private boolean hasEnded;
 
-    /** The result, or null while the job is running and if the tick remains due. */
+    /** The result; null while the job is running, or if the tick remains due. */
     private @Nullable JobRun result;
 
     LocalRun(Claim claim, JobSettings settings, Hold hold, Now now) {
@@ -64,7 +64,7 @@ final class LocalRun {
 
     /** Whether the end of the run is still missing from the given state. */
     boolean isUnrecordedIn(JobState state) {
-        // A recorded crash may be this very outcome
+        // The recorded crash may already be the outcome of this run
         boolean replacesCrash = result != null && result.outcome() != Outcome.CRASHED;
         return replacesCrash ? state.awaitsEndOf(claim) : claim.isSameAs(state.running());
     }

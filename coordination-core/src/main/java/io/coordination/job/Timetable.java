@@ -175,7 +175,7 @@ final class Timetable {
         Instant last = latest.get(latest.size() - 1);
         boolean isMissed = last.isBefore(since) || !last.isAfter(missedUntil);
         if (catchUp == 0) {
-            // A fixed-rate period that has had no run yet has not ended
+            // A fixed-rate tick is never missed, because its period has not ended yet
             return isMissed && entry.schedule instanceof Cron ? null : new JobTick(last, Cause.SCHEDULE, 1);
         }
         Instant oldest = latest.get(isMissed && latest.size() > catchUp ? 1 : 0);

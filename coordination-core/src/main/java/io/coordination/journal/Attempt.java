@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The owner's view of an attempt. A pure state machine: it is notified of writes and reads, and decides which rollbacks
- * may run and how the attempt is closed. The owner never undoes a step that a success verdict may keep, and never
- * forgets a step that has begun and is neither kept nor undone.
+ * may run and how the attempt is closed. The owner never undoes a step that may be part of a committed success, and
+ * tracks every step that has begun until it is kept or undone.
  */
 final class Attempt {
 

@@ -46,8 +46,8 @@ final class AttemptCloser {
         this.owner = owner;
         this.lateSteps = new LateSteps(context, owner);
         this.recoverNow = recoverNow;
-        this.writeTask = context.task("The cleanup of durable operations", this::writeSuccesses);
-        this.retryTask = context.task("The closing of a durable operation", this::retry);
+        this.writeTask = context.task("Cleaning up durable operations", this::writeSuccesses);
+        this.retryTask = context.task("Closing a durable operation", this::retry);
     }
 
     /** @param success a verdict that has yet to be written, or null if there is none */
