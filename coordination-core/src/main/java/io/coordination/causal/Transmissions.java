@@ -52,8 +52,8 @@ record Transmissions(KnownProcesses processes, Outlet outlet) {
     }
 
     /** Returns the next local messages for another process, or an empty list if all have been sent. */
-    List<Published> next(ProcessId to) {
-        RemoteProcess remote = processes.remotes.get(to);
+    List<Published> next(ProcessId target) {
+        RemoteProcess remote = processes.remotes.get(target);
         if (remote == null) {
             return List.of();
         }
@@ -71,8 +71,8 @@ record Transmissions(KnownProcesses processes, Outlet outlet) {
     }
 
     /** Records that the link has accepted the local messages up to {@code last}, and whether it is now full. */
-    void accepted(ProcessId to, long last, boolean isFull, long now) {
-        RemoteProcess remote = processes.remotes.get(to);
+    void accepted(ProcessId target, long last, boolean isFull, long now) {
+        RemoteProcess remote = processes.remotes.get(target);
         if (remote != null) {
             remote.pushed = Math.max(remote.pushed, last);
             if (isFull) {
@@ -83,8 +83,8 @@ record Transmissions(KnownProcesses processes, Outlet outlet) {
     }
 
     /** Records that the link was too full to accept the given local message. */
-    void refused(ProcessId to, long number, long now) {
-        RemoteProcess remote = processes.remotes.get(to);
+    void refused(ProcessId target, long number, long now) {
+        RemoteProcess remote = processes.remotes.get(target);
         if (remote != null) {
             remote.pushed = Math.min(remote.pushed, number - 1);
             pause(remote, now);
@@ -102,16 +102,16 @@ record Transmissions(KnownProcesses processes, Outlet outlet) {
      */
     void relay(Published message) {
         ProcessId sender = message.id().sender();
-        for (RemoteProcess to : processes.remotes.values()) {
-            if (to.lacksLinkTo(sender) && isFirstRelay(sender, to)) {
-                outlet.send(to.process, message);
+        for (RemoteProcess target : processes.remotes.values()) {
+            if (target.lacksLinkTo(sender) && isFirstRelay(sender, target)) {
+                outlet.send(target.process, message);
             }
         }
     }
 
-    private boolean isFirstRelay(ProcessId sender, RemoteProcess to) {
+    private boolean isFirstRelay(ProcessId sender, RemoteProcess target) {
         for (RemoteProcess other : processes.remotes.headMap(processes.self).values()) {
-            if (other.linked && other.isLinkedTo(sender) && to.isLinkedTo(other.process)) {
+            if (other.linked && other.isLinkedTo(sender) && target.isLinkedTo(other.process)) {
                 return false;
             }
         }
