@@ -4,8 +4,8 @@ import io.coordination.time.Moment;
 import java.util.Queue;
 
 /**
- * Ends a grant of a {@link ResourceLock}, and reports the end. Only the first end has an effect, because a grant stays
- * with its lock during its minimum hold.
+ * Ends a grant of a {@link ResourceLock}, and reports that it has ended. Later calls for the same grant have no effect;
+ * they can occur because a grant stays with its lock during its minimum hold.
  */
 final class GrantEnds {
 
