@@ -14,9 +14,8 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Also subscribes a listener to the broadcast, for the case that it could not be determined at startup whether the
- * database has the log tables. The first message triggers another check. If the tables exist, the subscription is
- * closed.
+ * Also subscribes a listener to the broadcast if it is unknown at startup whether the database has the log tables. The
+ * first message triggers another check. If the tables exist, the subscription is closed.
  */
 final class Fallback<T> implements MessageHandler<T>, Inbox {
 

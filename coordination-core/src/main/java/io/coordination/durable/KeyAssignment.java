@@ -50,7 +50,7 @@ final class KeyAssignment {
         snapshot.named().forEach(row -> rows.put(row.key(), row));
     }
 
-    /** @param keyOf returns the stored key of a message, or null if the message is not for this listener */
+    /** @param keyExtractor returns the stored key of a message, or null if the message is not for this listener */
     static Poll.Result execute(Poll poll, KeyTransaction transaction, Function<LogEntry, @Nullable String> keyOf) {
         List<String> requestedKeys = Stream.concat(poll.releases().stream().map(Release::key), poll.renew().stream())
                 .toList();

@@ -134,7 +134,7 @@ final class Election {
         backoff.reserve(null, now);
         if (view.isAlone()) {
             backoff.reserve(self, now);
-            takeLease("there is no leader, and no link");
+            takeLease("there is no leader and no link");
         } else {
             transitionTo(Phase.CANDIDATE, "there is no leader");
             outlet.acquireLock();
