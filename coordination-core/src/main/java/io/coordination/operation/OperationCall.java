@@ -34,8 +34,8 @@ final class OperationCall<T extends @Nullable Object> extends Turn
         boolean cancel(OperationCall<?> call, Throwable reason);
 
         /**
-         * Waits until an operation has reached the given end, and lends it the calling thread's turn if necessary.
-         * Returns immediately if the thread has no turn. Returns false on timeout.
+         * Waits until an operation has reached the given milestone, and lends it the calling thread's turn if
+         * necessary. Returns immediately if the thread has no turn. Returns false on timeout.
          */
         boolean await(OperationCall<?> call, End end, long nanos) throws InterruptedException;
 
