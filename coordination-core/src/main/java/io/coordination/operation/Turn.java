@@ -158,9 +158,9 @@ class Turn {
         return isForRollback || outer != null && outer.isWithinRollback();
     }
 
-    boolean hasNested(Predicate<Turn> wanted) {
+    boolean hasNested(Predicate<Turn> condition) {
         for (int i = 0; i < nested.size(); i++) {
-            if (wanted.test(nested.get(i))) {
+            if (condition.test(nested.get(i))) {
                 return true;
             }
         }

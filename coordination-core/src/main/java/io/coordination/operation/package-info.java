@@ -3,8 +3,8 @@
  *
  * <p>An application submits an {@link io.coordination.operation.Operation} to an
  * {@link io.coordination.operation.AtomicOperationExecutor}. All decisions are made by state machines without threads
- * or clocks: {@code Turns} selects the next operation, and {@code Run} determines its outcome. {@code Lifecycle}
- * connects them.
+ * or clocks: {@code TurnScheduler} selects the next operation, and {@code OperationRun} determines its outcome.
+ * {@code Lifecycle} connects them.
  */
 @NullMarked
 package io.coordination.operation;
