@@ -320,7 +320,8 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
     }
 
     /**
-     * Announces a change as soon as it is known to be committed. Reverts it if the caller's transaction is rolled back.
+     * Notifies listeners of a change as soon as it is known to be committed. Reverts the change if the caller's
+     * transaction is rolled back.
      */
     private void settle(TransitionRecord<S> entry, VersionedState<S> before, VersionedState<S> now) {
         if (shared == null) {
@@ -374,11 +375,11 @@ final class StateMachine<S, E> implements AtomicStateManager<S, E> {
         return before != current.version();
     }
 
-    private void refresh(SharedState<S, E> from) {
+    private void refresh(SharedState<S, E> source) {
         // Reset the flag first, because another transaction may be rolled back during the load
         isStale = false;
         try {
-            current = from.load();
+            current = source.load();
         } catch (RuntimeException unavailable) {
             isStale = true;
             throw unavailable;

@@ -101,7 +101,7 @@ final class TransitionAttempt<S, E> {
         }
         request.recordFirstCall(settings.time());
         RunningBody body = new RunningBody();
-        Scheduler.@Nullable Scheduled timeOut = transition.timeout() == null
+        Scheduler.@Nullable Scheduled timeoutTask = transition.timeout() == null
                 ? null
                 : settings.scheduler()
                         .at(
@@ -118,8 +118,8 @@ final class TransitionAttempt<S, E> {
         } catch (Throwable failure) {
             return failure;
         } finally {
-            if (timeOut != null) {
-                timeOut.cancel();
+            if (timeoutTask != null) {
+                timeoutTask.cancel();
             }
             body.leave();
         }
