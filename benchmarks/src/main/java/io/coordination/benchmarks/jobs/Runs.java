@@ -9,7 +9,7 @@ final class Runs {
     /**
      * The runs of one tick.
      *
-     * @param lastFirstRun the time at which the last job had its first run, in epoch milliseconds
+     * @param allJobsRanAt the time at which the last job had its first run, in epoch milliseconds
      */
     record Tick(int runs, int jobs, long lastFirstRun) {}
 
