@@ -22,8 +22,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports to the owner of a crashed attempt that it has been taken over, and drops its writes. Such an owner commits
- * nothing, begins no step and runs no rollback, so the rows stay as a kill would leave them. Thread-safe.
+ * Tells the owner of a crashed attempt that the attempt has been taken over, and drops the owner's writes. The owner
+ * then commits nothing, begins no step and runs no rollback, so the rows stay as a kill would leave them. Thread-safe.
  */
 final class CrashingJournal implements Journal {
 

@@ -81,8 +81,7 @@ final class HistoryChecker {
             reportUnlessExcused(
                     occurredFaults.allowsFallingTokens(),
                     "tokens that fell",
-                    "the token of " + lease.resource() + " does not rise: " + lease.token() + " of " + process
-                            + " after " + last);
+                    "the token of " + lease.resource() + " did not increase: " + lease.token() + " of " + process + " after " + last);
         }
     }
 

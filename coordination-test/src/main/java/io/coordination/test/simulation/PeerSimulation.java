@@ -130,7 +130,7 @@ public final class PeerSimulation {
         });
     }
 
-    // ---- the work of the processes
+    // ---- workload
 
     private void scheduleNextRequest(SimulatedProcess process) {
         if (healed) {
