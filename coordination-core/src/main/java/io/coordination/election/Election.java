@@ -16,13 +16,13 @@ import org.jspecify.annotations.Nullable;
  * time of the steps that follow,
  * and effects go to an {@link ElectionOutlet}. Not thread-safe.
  *
- * <ul> <li>FOLLOWER: another process leads or is about to. Becomes CANDIDATE if there is no leader after the backoff,
- * or DECIDED on a handover to this process. <li>CANDIDATE: waits for the election lock. Becomes VOTING once it holds
- * the lock, or FOLLOWER if the lock is refused or another process holds it. <li>VOTING: collects responses. Becomes
- * DECIDED when all have arrived or on timeout, or FOLLOWER if there is no candidate. <li>DECIDED: the winner acquires
- * the lease. Becomes LEADER if this process acquires it, or FOLLOWER if another process does or on timeout. <li>LEADER:
+ * <p>FOLLOWER: another process leads or is about to. Becomes CANDIDATE if there is no leader after the backoff,
+ * or DECIDED on a handover to this process. <p>CANDIDATE: waits for the election lock. Becomes VOTING once it holds
+ * the lock, or FOLLOWER if the lock is refused or another process holds it. <p>VOTING: collects responses. Becomes
+ * DECIDED when all have arrived or on timeout, or FOLLOWER if there is no candidate. <p>DECIDED: the winner acquires
+ * the lease. Becomes LEADER if this process acquires it, or FOLLOWER if another process does or on timeout. <p>LEADER:
  * holds the lease. Becomes STEPPING_DOWN on request or when a better candidate joins, or FOLLOWER if the lease is lost.
- * <li>STEPPING_DOWN: ends its work and elects a successor. Becomes FOLLOWER when the lease is released or lost. </ul>
+ * <p>STEPPING_DOWN: ends its work and elects a successor. Becomes FOLLOWER when the lease is released or lost.
  *
  * <p>An election only chooses which process requests the lease, so a lost or incorrect message causes a delay but never
  * two leaders.
