@@ -8,7 +8,7 @@ import java.time.Duration;
  * @param exclusionPerMille the time for which a voter excludes others, in thousandths of the lease on which the holder
  *     relies
  * @param margin how long before the end of its lease a claim ends
- * @param retry the delay before an ASK without a response is retried; it doubles, up to four times this value
+ * @param retry the delay before an {@code Ask} without a response is retried; it doubles, up to four times this value
  * @param reservation how long a free lease is reserved for a process whose base is behind, or for a named successor
  * @param recordRetention how long a voter retains the record of an unused resource
  */

@@ -40,12 +40,12 @@ public final class PeerWire {
      * if they are too long.
      */
     public static Body encode(Envelope envelope) {
-        MessageWriter to = new MessageWriter(envelope.from());
-        to.octet(KINDS.indexOf(envelope.message().getClass()) + 1);
-        to.fixed(envelope.fingerprint());
-        to.signed(envelope.incarnation());
-        to.message(envelope.message());
-        return to.body();
+        MessageWriter writer = new MessageWriter(envelope.from());
+        writer.octet(KINDS.indexOf(envelope.message().getClass()) + 1);
+        writer.fixed(envelope.fingerprint());
+        writer.signed(envelope.incarnation());
+        writer.message(envelope.message());
+        return writer.body();
     }
 
     /**
@@ -71,8 +71,8 @@ public final class PeerWire {
     }
 
     static int size(KnownLease lease, ProcessId from) {
-        MessageWriter to = new MessageWriter(from);
-        to.knownLease(lease);
-        return to.length();
+        MessageWriter writer = new MessageWriter(from);
+        writer.knownLease(lease);
+        return writer.length();
     }
 }

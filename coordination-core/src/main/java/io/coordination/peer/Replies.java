@@ -11,7 +11,10 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The responses that a claim owes to the lock manager: one per call, as soon as the votes decide it. */
+/**
+ * The pending responses of a claim to the lock manager. Each call receives one response, as soon as the votes determine
+ * it.
+ */
 final class Replies {
 
     private final Claim claim;
@@ -23,21 +26,21 @@ final class Replies {
         this.claim = claim;
     }
 
-    void toAcquire(Consumer<? super AcquireAnswer> answer, Moment now) {
+    void toAcquire(Consumer<? super AcquireAnswer> callback, Moment now) {
         if (acquire != null) {
             answer(new AcquireAnswer.Unknown(
                     new TimeoutException("the request was repeated before the voters had responded")));
         }
-        acquire = answer;
+        acquire = callback;
         calledAt = now.nanos();
     }
 
-    void toRenew(Consumer<? super RenewAnswer> answer, Moment now) {
+    void toRenew(Consumer<? super RenewAnswer> callback, Moment now) {
         if (renew != null) {
             renewed(new RenewAnswer.Unknown(
                     new TimeoutException("the request was repeated before the voters had responded")));
         }
-        renew = answer;
+        renew = callback;
         calledAt = now.nanos();
     }
 
@@ -167,19 +170,19 @@ final class Replies {
         return claim.votes.count(vote -> vote.othersWait) > 0;
     }
 
-    private void answer(AcquireAnswer answer) {
+    private void answer(AcquireAnswer response) {
         Consumer<? super AcquireAnswer> waiting = acquire;
         acquire = null;
         if (waiting != null) {
-            waiting.accept(answer);
+            waiting.accept(response);
         }
     }
 
-    private void renewed(RenewAnswer answer) {
+    private void renewed(RenewAnswer response) {
         Consumer<? super RenewAnswer> waiting = renew;
         renew = null;
         if (waiting != null) {
-            waiting.accept(answer);
+            waiting.accept(response);
         }
     }
 }

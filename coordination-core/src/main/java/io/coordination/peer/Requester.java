@@ -106,14 +106,14 @@ final class Requester {
 
     void tick(Moment now) {
         confirmations.tick(now);
-        for (Resource due = timers.takeDue(now.nanos()); due != null; due = timers.takeDue(now.nanos())) {
-            Claim claim = claims.get(due);
+        for (Resource resource = timers.takeDue(now.nanos()); resource != null; resource = timers.takeDue(now.nanos())) {
+            Claim claim = claims.get(resource);
             if (claim != null) {
                 claim.expireIfDue(now);
             }
             if (claim != null && !claim.ended) {
                 claim.tick(now);
-                timers.set(due, claim.ended ? Timers.NEVER : Math.max(claim.due(), now.nanos() + 1));
+                timers.set(resource, claim.ended ? Timers.NEVER : Math.max(claim.due(), now.nanos() + 1));
             }
         }
     }

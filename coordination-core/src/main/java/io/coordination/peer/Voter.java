@@ -38,7 +38,7 @@ final class Voter {
     private final Recovery recovery;
     private final Ceiling ceiling;
 
-    /** Two generations of records, swapped every {@code keep} interval, which avoids a timer per record. */
+    /** Two generations of records, swapped once per record retention period, which avoids a timer per record. */
     private Map<Resource, VoterRecord> young = new HashMap<>();
 
     private Map<Resource, VoterRecord> old = new HashMap<>();
@@ -180,11 +180,11 @@ final class Voter {
             }
             finishRecovery(now);
         }
-        for (Resource due = timers.takeDue(now.nanos()); due != null; due = timers.takeDue(now.nanos())) {
-            VoterRecord record = record(due);
+        for (Resource resource = timers.takeDue(now.nanos()); resource != null; resource = timers.takeDue(now.nanos())) {
+            VoterRecord record = record(resource);
             if (record != null) {
                 record.tick(now);
-                timers.set(due, Math.max(record.due(), now.nanos() + 1));
+                timers.set(resource, Math.max(record.due(), now.nanos() + 1));
             }
         }
         if (nextSwap <= now.nanos()) {

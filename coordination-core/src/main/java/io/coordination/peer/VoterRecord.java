@@ -174,8 +174,8 @@ final class VoterRecord {
     // ---- rules
 
     /**
-     * A request from the owner with a later ticket means that its previous tenure has ended, even if its FREE message
-     * was lost.
+     * A request from the owner with a later ticket means that its previous tenure has ended, even if its {@code Free}
+     * message was lost.
      */
     boolean endsOwnTenure(VoterLease current, Ask request) {
         return !request.held()
