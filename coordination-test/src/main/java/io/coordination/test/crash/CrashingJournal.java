@@ -22,7 +22,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the owner of a crashed attempt that the attempt has been taken over, and drops the owner's writes. The owner
+ * Notifies the owner of a crashed attempt that the attempt has been taken over, and drops the owner's writes. The owner
  * then commits nothing, begins no step and runs no rollback, so the rows stay as a kill would leave them. Thread-safe.
  */
 final class CrashingJournal implements Journal {
