@@ -14,11 +14,11 @@ enum Contestant {
     }
 
     private final String label;
-    private final Factory start;
+    private final Factory factory;
 
-    Contestant(String label, Factory start) {
+    Contestant(String label, Factory factory) {
         this.label = label;
-        this.start = start;
+        this.factory = factory;
     }
 
     String label() {
@@ -26,6 +26,6 @@ enum Contestant {
     }
 
     Locks start() throws Exception {
-        return start.create();
+        return factory.create();
     }
 }

@@ -49,8 +49,8 @@ final class Load {
                     return null;
                 }));
             }
-            for (Future<?> end : futures) {
-                end.get();
+            for (Future<?> future : futures) {
+                future.get();
             }
         } finally {
             threads.shutdownNow();

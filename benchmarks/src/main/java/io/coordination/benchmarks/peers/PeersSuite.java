@@ -125,8 +125,8 @@ public final class PeersSuite {
         List<List<String>> rows = new ArrayList<>();
         results.forEach((contestant, subject) -> rows.add(List.of(
                 contestant == Contestant.LIMIT ? "one bare round trip after the same pause" : contestant.label(),
-                formatSpread(subject, first -> Latencies.micros(List.of(first), 0.5)),
-                formatMedian(subject, first -> Latencies.micros(List.of(first), 0.99)),
+                formatSpread(subject, round -> Latencies.micros(List.of(round), 0.5)),
+                formatMedian(subject, round -> Latencies.micros(List.of(round), 0.99)),
                 inRoundTrips(results, contestant).format())));
         return rows;
     }
@@ -161,7 +161,7 @@ public final class PeersSuite {
     }
 
     private static Spread inRoundTrips(Map<Contestant, List<Latencies>> results, Contestant subject) {
-        return ratios(results, subject, Contestant.LIMIT, first -> Latencies.micros(List.of(first), 0.5));
+        return ratios(results, subject, Contestant.LIMIT, round -> Latencies.micros(List.of(round), 0.5));
     }
 
     /** Computes the ratio separately for each round. */
