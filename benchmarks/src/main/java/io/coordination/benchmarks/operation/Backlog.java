@@ -89,7 +89,7 @@ final class Backlog {
     private void submit(PriorityQueueing queue, int from, int to) {
         for (int number = from; number < to; number++) {
             if (queue.submit(PRIORITIES[number % PRIORITIES.length], this::take).isDone()) {
-                throw new IllegalStateException("No operation must run while the turn is held.");
+                throw new IllegalStateException("Operations must not run while the turn is held.");
             }
         }
     }

@@ -42,7 +42,7 @@ final class QueueWeight {
         long before = Heap.used();
         for (int i = 0; i < count; i++) {
             if (submit.apply(i, done).isDone()) {
-                throw new IllegalStateException("No operation must run while the turn is held.");
+                throw new IllegalStateException("Operations must not run while the turn is held.");
             }
         }
         long grown = Heap.grownSince(before, queue);

@@ -35,7 +35,7 @@ public class Window {
         pending.remove().get();
     }
 
-    /** Otherwise, the pending bodies would spill over into the next iteration and be counted there. */
+    /** Awaits the pending bodies, which would otherwise spill over into the next iteration and be counted there. */
     @TearDown(Level.Iteration)
     public void awaitAll() throws InterruptedException, ExecutionException {
         while (!pending.isEmpty()) {
