@@ -137,7 +137,7 @@ class DurableMessagesTests {
     private String outcome(CrossInstanceSynchronizer messages, TransactionScenario place) {
         AtomicReference<CompletableFuture<MessageId>> stage = new AtomicReference<>();
         try {
-            place.call(() -> stage.set(publish(messages, place.name())), data, other());
+            place.call(() -> stage.set(publish(messages, place.name())), data, otherDataSource());
         } catch (IllegalStateException refused) {
             assertThat(refused).hasMessageContaining("cannot be written into the outbox");
             return "refused";
@@ -161,7 +161,7 @@ class DurableMessagesTests {
     void shutdownLeavesNothingToResend() {
         CrossInstanceSynchronizer messages = instance("box-a");
         List<String> payloads =
-                IntStream.range(0, 100).mapToObj(number -> "word " + number).toList();
+                IntStream.range(0, 100).mapToObj(number -> "message " + number).toList();
         TransactionScenario.transaction(data)
                 .executeWithoutResult(status -> payloads.forEach(payload -> messages.tryPublish(TOPIC, payload)));
 
@@ -195,7 +195,7 @@ class DurableMessagesTests {
         ProcessId dead = new ProcessId("box-b", 1);
         ProcessId deadSender = new ProcessId("box-b", 1L << 62 | 1);
         List<String> payloads =
-                IntStream.range(0, 200).mapToObj(number -> "word " + number).toList();
+                IntStream.range(0, 200).mapToObj(number -> "message " + number).toList();
         List<Row> rows = payloads.stream()
                 .map(payload -> outbox.add(dead, TOPIC, Body.of(payload.getBytes(StandardCharsets.UTF_8))))
                 .toList();
@@ -217,7 +217,7 @@ class DurableMessagesTests {
         mayHandle = new CountDownLatch(1);
         CrossInstanceSynchronizer first = instance("box-a");
         List<String> payloads =
-                IntStream.range(0, 100).mapToObj(number -> "word " + number).toList();
+                IntStream.range(0, 100).mapToObj(number -> "message " + number).toList();
         TransactionScenario.transaction(data)
                 .executeWithoutResult(status -> payloads.forEach(payload -> publish(first, payload)));
 
@@ -362,9 +362,9 @@ class DurableMessagesTests {
         return new JdbcInbox(data, new JdbcTransactionManager(data), node + " of " + application);
     }
 
-    private static DataSource other() {
-        JdbcDataSource other = new JdbcDataSource();
-        other.setURL("jdbc:h2:mem:elsewhere;DB_CLOSE_DELAY=-1");
-        return other;
+    private static DataSource otherDataSource() {
+        JdbcDataSource h2 = new JdbcDataSource();
+        h2.setURL("jdbc:h2:mem:elsewhere;DB_CLOSE_DELAY=-1");
+        return h2;
     }
 }

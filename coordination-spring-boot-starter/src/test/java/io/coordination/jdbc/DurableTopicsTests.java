@@ -142,7 +142,7 @@ class DurableTopicsTests {
     @Test
     void deadLetterIsRedeliveredOnlyOnTheRequestingInstance() {
         Instance failing = shop.start("old", withAttempts(1, perInstanceSubscriber("mails", message -> {
-            throw new IOException("The mail server does not answer.");
+            throw new IOException("The mail server is not responding.");
         })));
         List<String> receivedByOther = new CopyOnWriteArrayList<>();
         shop.start("other", perInstanceSubscriber("mails", message -> receivedByOther.add(message.payload())));
@@ -176,13 +176,13 @@ class DurableTopicsTests {
 
         Instance staging =
                 shop.start("web", perInstanceSubscriber("mails", message -> stagingMessages.add(message.payload())));
-        staging.publish("of staging");
+        staging.publish("from staging");
         eventually(() -> assertThat(stagingMessages).isNotEmpty());
         shop.cluster = "production";
         shop.start("worker", mails());
 
         eventually(() -> assertThat(mailed).containsExactlyInAnyOrder("left in the outbox", "in the log"));
-        assertThat(stagingMessages).containsExactly("of staging");
+        assertThat(stagingMessages).containsExactly("from staging");
         assertThat(new JdbcOutbox(shop.dataSource, shop.table, "staging").owners())
                 .doesNotContainKey(new ProcessId("ended", 1));
     }

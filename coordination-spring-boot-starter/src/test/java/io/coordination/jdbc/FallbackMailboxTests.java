@@ -77,7 +77,7 @@ class FallbackMailboxTests {
     }
 
     private PostgresWakeUps listen(DataSource listening) {
-        PostgresWakeUps wakeUps = new PostgresWakeUps(database, listening, new ProcessId("copy", 1), TIMEOUT);
+        PostgresWakeUps wakeUps = new PostgresWakeUps(database, listening, new ProcessId("node", 1), TIMEOUT);
         running.add(wakeUps);
         return wakeUps;
     }
@@ -201,7 +201,7 @@ class FallbackMailboxTests {
         store.check();
         awaitReceiving(wakeUps, false);
 
-        assertThat(store.acquire(LeaseStoreFixture.request(Resource.named("seat"), "copy")))
+        assertThat(store.acquire(LeaseStoreFixture.request(Resource.named("seat"), "node")))
                 .isInstanceOfSatisfying(
                         AcquireAnswer.Granted.class,
                         granted -> assertThat(granted.othersMayWait()).isTrue());

@@ -85,7 +85,7 @@ class HandOverTests {
         release(holder);
         assertThat(fixture.wakeUps()).containsExactly(wakeUpOf(waiters.get(0)));
 
-        // Retry, as the waiter's poll for free locks would cause it to
+        // Retry, as the waiter would when it polls for free locks
         Awaitility.await()
                 .pollInterval(Duration.ofMillis(50))
                 .until(() -> fixture.store.acquire(liveWaiters.get(0)) instanceof AcquireAnswer.Granted);

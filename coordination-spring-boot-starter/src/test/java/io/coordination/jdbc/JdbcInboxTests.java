@@ -70,7 +70,7 @@ class JdbcInboxTests {
 
     @Test
     void failingHandlerRollsBackItsChangesAndTheRecord() throws Exception {
-        IOException failure = new IOException("no paper");
+        IOException failure = new IOException("checked failure");
 
         assertThatThrownBy(() -> inbox.handleOnce(BOARD, message(1), () -> {
                     sale(1).run();
@@ -79,9 +79,9 @@ class JdbcInboxTests {
                 .isSameAs(failure);
         assertThatThrownBy(() -> inbox.handleOnce(BOARD, message(1), () -> {
                     sale(1).run();
-                    throw new IllegalStateException("no ink");
+                    throw new IllegalStateException("unchecked failure");
                 }))
-                .hasMessage("no ink");
+                .hasMessage("unchecked failure");
         assertThat(sales()).isEmpty();
 
         assertThat(inbox.handleOnce(BOARD, message(1), sale(1))).isTrue();
@@ -94,7 +94,7 @@ class JdbcInboxTests {
 
         assertThatThrownBy(() -> inbox.handleOnce(BOARD, message(1), () -> {
                     handlerTransaction.executeWithoutResult(status -> sell(1));
-                    throw new IllegalStateException("after the commit, as the handler sees it");
+                    throw new IllegalStateException("failure after the handler's own commit");
                 }))
                 .isInstanceOf(IllegalStateException.class);
 

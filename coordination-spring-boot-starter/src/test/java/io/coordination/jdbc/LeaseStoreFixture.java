@@ -87,7 +87,7 @@ final class LeaseStoreFixture {
                     (prefix + ":wake-ups").getBytes(StandardCharsets.UTF_8));
             StringRedisTemplate redis = new StringRedisTemplate(lettuce);
             sendEndMarker = () -> redis.convertAndSend(prefix + ":wake-ups", END_MARKER);
-            breakLock = resource -> redis.opsForValue().set(prefix + ":lock:4:seat:" + resource.key(), "no hash");
+            breakLock = resource -> redis.opsForValue().set(prefix + ":lock:4:seat:" + resource.key(), "not a hash");
             markUnlisted = () -> redis.keys(prefix + ":lock:*")
                     .forEach(lock -> redis.opsForHash().put(lock, "others", "1"));
             connections = () -> {
