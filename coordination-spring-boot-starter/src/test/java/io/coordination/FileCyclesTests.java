@@ -32,7 +32,7 @@ class FileCyclesTests {
             "LockNotAcquiredException Refusal",
             "TransitionFailedException TransitionResult",
             // A sealed type and its implementations
-            "Dialect H2Dialect MySqlDialect OtherDialect PostgresDialect",
+            "Dialect GenericDialect H2Dialect MySqlDialect PostgresDialect",
             // The state of one operation, claim or handle
             "Caller OperationRun RollbackStack Step Turn Wait",
             "CallView OperationCall UntrackedWaitDetector",

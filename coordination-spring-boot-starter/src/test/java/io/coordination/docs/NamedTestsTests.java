@@ -29,7 +29,7 @@ class NamedTestsTests {
     @Test
     void everyTestCitedInTheDocumentationExists() throws IOException {
         Map<String, String> sources = testSources();
-        String all = String.join("\n", sources.values());
+        String allSources = String.join("\n", sources.values());
         List<String> missing = new ArrayList<>();
         int referenceCount = 0;
         List<Path> pages = new ArrayList<>(files(PROJECT.resolve("docs"), ".md"));
@@ -40,7 +40,7 @@ class NamedTestsTests {
                 referenceCount++;
                 String type = test.group(1);
                 String method = type == null ? test.group(3) : test.group(2);
-                String source = type == null ? all : sources.getOrDefault(type, "");
+                String source = type == null ? allSources : sources.getOrDefault(type, "");
                 if (source.isEmpty() || (method != null && !source.contains("void " + method + "("))) {
                     missing.add(page.getFileName() + ": " + test.group());
                 }

@@ -60,7 +60,7 @@ class CallersTransactionTests {
      * or refused, because some databases reject every statement in that context.
      */
     private static final String EXPECTED = """
-                                                guard    inbox    state    news     take     renew    release  shutout  sweep    charge   refund   action   undo
+                                                guard    inbox    state    notify   acquire  renew    release  shutout  sweep    charge   refund   action   undo
             without a transaction               refused  kept     kept     kept     kept     kept     kept     kept     kept     kept     kept     kept     kept
             in a transaction                    kept     kept     kept     kept     kept     kept     kept     kept     kept     kept     kept     kept     kept
             in one that is rolled back          undone   undone   undone   undone   kept     kept     kept     kept     kept     undone   kept     undone   kept
