@@ -184,10 +184,10 @@ abstract class VerdictCases extends Scenario {
         script.once("owner charges", () -> {
             inner.executeWithoutResult(
                     status -> owner.bean(JdbcTemplate.class).update("insert into ticket values (?)", order.id()));
-            script.reach("owner goes on");
+            script.reach("owner continues");
         });
 
-        pauseAt("owner goes on", () -> owner.shop.charge(order));
+        pauseAt("owner continues", () -> owner.shop.charge(order));
 
         assertThat(awaitRecovery()).hasSize(1);
         assertThat(tickets(order)).isOne();
