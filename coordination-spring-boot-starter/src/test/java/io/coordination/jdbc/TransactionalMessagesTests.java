@@ -40,17 +40,17 @@ class TransactionalMessagesTests {
     private static final String TOPIC = "sales";
 
     private static final String EXPECTED = """
-            without a transaction               at once
-            in a transaction                    after its end
+            without a transaction               immediately
+            in a transaction                    after the transaction
             in one that is rolled back          never
             in a savepoint that is rolled back  never
-            in a new one within that            after its end
-            in one of another data source       after its end
-            in a read only one                  after its end
-            after a failed statement            after its end
-            after its commit                    after its end
-            after its completion                at once
-            in a method that joins it there     after its end
+            in a new one within that            after the transaction
+            in one of another data source       after the transaction
+            in a read only one                  after the transaction
+            after a failed statement            after the transaction
+            after its commit                    after the transaction
+            after its completion                immediately
+            in a method that joins it there     after the transaction
             """;
 
     private final DataSource data = RealDatabase.H2.dataSource();
@@ -110,7 +110,7 @@ class TransactionalMessagesTests {
                 other);
         try {
             stage.get().join();
-            return isImmediate[0] ? "at once" : "after its end";
+            return isImmediate[0] ? "immediately" : "after the transaction";
         } catch (CompletionException failure) {
             assertThat(published).isEmpty();
             assertThat(failure)
