@@ -165,10 +165,10 @@ class DurableTopicsAutoConfigurationTests {
     static class AttributeListeners {
 
         @CausalListener(topic = "sales", oncePerApplication = true)
-        void nothing(String order) {}
+        void implicit(String order) {}
 
         @CausalListener(topic = "sales", oncePerApplication = true, concurrency = 1, attempts = 5)
-        void defaultsOfOthers(String order) {}
+        void explicitDefaults(String order) {}
 
         @OneAtATime
         void composed(String order) {}
@@ -197,9 +197,9 @@ class DurableTopicsAutoConfigurationTests {
                 .withBean(SubscriberRegistry.class, () -> registry, definition -> definition.setPrimary(true))
                 .run(started -> assertThat(found)
                         .isEqualTo(Map.of(
-                                "a.nothing",
+                                "a.implicit",
                                 List.of(4, 35),
-                                "a.defaultsOfOthers",
+                                "a.explicitDefaults",
                                 List.of(1, 5),
                                 "a.composed",
                                 List.of(1, 35))));
@@ -211,7 +211,7 @@ class DurableTopicsAutoConfigurationTests {
         void notDurable(String price) {}
 
         @CausalListener(topic = "sales", key = "#order")
-        void keyAlone(String order) {}
+        void keyOnly(String order) {}
 
         @CausalListener(topic = "sales", oncePerApplication = true, exactlyOnce = true)
         void both(String order) {}
@@ -313,7 +313,7 @@ class DurableTopicsAutoConfigurationTests {
 
         @CausalListener(topic = "sales", attempts = Integer.MAX_VALUE)
         void mail(String order) throws IOException {
-            throw new IOException("The mail server does not answer.");
+            throw new IOException("The mail server is not responding.");
         }
 
         @CausalListener("prices")

@@ -115,7 +115,7 @@ class ElectionsTests {
         });
     }
 
-    /** Until another process leads. */
+    /** Waits until a different process is the leader. */
     private Leader awaitLeaderAfter(Leader previous) {
         await("a new leader")
                 .atMost(Duration.ofSeconds(60))

@@ -72,7 +72,7 @@ class InFlightWorkAtShutdownTests {
         switch (work) {
             case REQUEST -> {
                 int port = ((WebServerApplicationContext) app).getWebServer().getPort();
-                HttpRequest request = HttpRequest.newBuilder(URI.create("http://localhost:" + port + "/errand"))
+                HttpRequest request = HttpRequest.newBuilder(URI.create("http://localhost:" + port + "/task"))
                         .build();
                 var unused = HttpClient.newHttpClient().sendAsync(request, HttpResponse.BodyHandlers.ofString());
             }
@@ -82,7 +82,7 @@ class InFlightWorkAtShutdownTests {
                 TaskScheduler jobs = app.getBean(TaskScheduler.class);
                 var unused = jobs.schedule(task::run, jobs.getClock().instant());
             }
-            case MESSAGE -> app.getBean(CrossInstanceSynchronizer.class).publish("errands", "now");
+            case MESSAGE -> app.getBean(CrossInstanceSynchronizer.class).publish("tasks", "now");
             case ADAPTER, THREAD_OF_A_BEAN -> app.getBean(Poller.class).thread.start();
         }
         task.started.await();
@@ -131,7 +131,7 @@ class InFlightWorkAtShutdownTests {
             this.orders = orders;
         }
 
-        @GetMapping("/errand")
+        @GetMapping("/task")
         String run() {
             started.countDown();
             try {
@@ -143,7 +143,7 @@ class InFlightWorkAtShutdownTests {
             return outcome;
         }
 
-        @CausalListener("errands")
+        @CausalListener("tasks")
         void on(String message) {
             String unused = run();
         }

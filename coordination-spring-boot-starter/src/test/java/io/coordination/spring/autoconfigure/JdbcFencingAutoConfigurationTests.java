@@ -101,8 +101,8 @@ class JdbcFencingAutoConfigurationTests {
 
     @Test
     void everyTransactionManagerReportsEndedTransactions() {
-        embedded.withBean("own", JdbcTransactionManager.class, () -> new JdbcTransactionManager(h2DataSource("own")))
-                .run(started -> assertThat(started.getBean("own", JdbcTransactionManager.class)
+        embedded.withBean("custom", JdbcTransactionManager.class, () -> new JdbcTransactionManager(h2DataSource("custom")))
+                .run(started -> assertThat(started.getBean("custom", JdbcTransactionManager.class)
                                 .getTransactionExecutionListeners())
                         .hasAtLeastOneElementOfType(EndedTransactions.class));
     }
@@ -126,9 +126,9 @@ class JdbcFencingAutoConfigurationTests {
 
     @Test
     void customGuardReplacesTheDefault() {
-        embedded.withBean("own", JdbcFencingGuard.class, () -> new JdbcFencingGuard(h2DataSource("own")))
+        embedded.withBean("custom", JdbcFencingGuard.class, () -> new JdbcFencingGuard(h2DataSource("custom")))
                 .run(started ->
-                        assertThat(started).getBean(JdbcFencingGuard.class).isSameAs(started.getBean("own")));
+                        assertThat(started).getBean(JdbcFencingGuard.class).isSameAs(started.getBean("custom")));
     }
 
     private ApplicationContextRunner withTwoDataSources(String selected) {

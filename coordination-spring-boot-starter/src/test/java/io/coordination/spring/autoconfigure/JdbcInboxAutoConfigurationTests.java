@@ -77,11 +77,11 @@ class JdbcInboxAutoConfigurationTests {
 
     @Test
     void customInboxReplacesTheDefault() {
-        embedded.withBean("own", JdbcInbox.class, () -> {
+        embedded.withBean("custom", JdbcInbox.class, () -> {
                     DataSource other = h2DataSource();
                     return new JdbcInbox(other, new JdbcTransactionManager(other), "box-a");
                 })
-                .run(started -> assertThat(started).getBean(Inbox.class).isSameAs(started.getBean("own")));
+                .run(started -> assertThat(started).getBean(Inbox.class).isSameAs(started.getBean("custom")));
     }
 
     private static DataSource h2DataSource() {
