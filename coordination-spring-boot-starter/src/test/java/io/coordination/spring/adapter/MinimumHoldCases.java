@@ -37,7 +37,7 @@ public abstract class MinimumHoldCases {
     private static final List<Resource> SEVERAL = List.of(Resource.of("account", "a"), Resource.of("account", "b"));
     private static final Resource EXPORTS = Resource.named("exports");
     private static final Resource CHANGED = Resource.named("changed");
-    private static final Resource IN_PROGRESS = Resource.named("at-work");
+    private static final Resource IN_PROGRESS = Resource.named("in-progress");
     private static final Resource SHEDLOCK = Resource.named("shedlock");
 
     private StoreUnderTest fixture;

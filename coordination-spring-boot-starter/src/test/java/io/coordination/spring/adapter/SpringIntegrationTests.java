@@ -126,11 +126,11 @@ class SpringIntegrationTests {
     @ParameterizedTest
     @ValueSource(strings = {"POSTGRESQL", "REDIS"})
     void resequencerAndAggregatorWorkAcrossInstances(String store) {
-        var both = List.of(start(store, AfterMigration.class), start(store, AfterMigration.class));
+        var contexts = List.of(start(store, AfterMigration.class), start(store, AfterMigration.class));
         IntStream.range(0, 2)
                 .mapToObj(index -> CompletableFuture.runAsync(() -> {
                     for (int part = 1 + index; part <= 100; part += 2) {
-                        both.get(index)
+                        contexts.get(index)
                                 .getBean("parts.input", MessageChannel.class)
                                 .send(MessageBuilder.withPayload(part)
                                         .setCorrelationId(store)

@@ -99,7 +99,7 @@ class CoordinationAutoConfigurationTests {
         context.withBean(TaskDecorator.class, () -> decorator).run(started -> {
             DistributedLockManager locks = started.getBean(DistributedLockManager.class);
             Lease first = locks.acquire(SEAT);
-            request.set("mine");
+            request.set("request-1");
             CompletableFuture<String> second = locks.acquireAsync(SEAT, locks.optionsFor(SEAT))
                     .thenApply(lease -> {
                         // The context does not close while a lease is held
@@ -111,7 +111,7 @@ class CoordinationAutoConfigurationTests {
             otherThread.setContextClassLoader(ClassLoader.getPlatformClassLoader());
             otherThread.start();
 
-            assertThat(second.get()).isEqualTo("mine with " + getClass().getClassLoader());
+            assertThat(second.get()).isEqualTo("request-1 with " + getClass().getClassLoader());
         });
     }
 
@@ -227,7 +227,7 @@ class CoordinationAutoConfigurationTests {
     void customManagerReplacesTheDefault() {
         context.withUserConfiguration(OwnManager.class).run(started -> {
             assertThat(started).hasSingleBean(DistributedLockManager.class).doesNotHaveBean(LeaseStore.class);
-            assertThat(started.getBean(DistributedLockManager.class)).isSameAs(started.getBean("ownManager"));
+            assertThat(started.getBean(DistributedLockManager.class)).isSameAs(started.getBean("customManager"));
             assertThat(started.getBean(CoordinationNode.class).store()).isEqualTo("custom");
         });
     }
@@ -441,7 +441,7 @@ class CoordinationAutoConfigurationTests {
     static class OwnManager {
 
         @Bean
-        DistributedLockManager ownManager() {
+        DistributedLockManager customManager() {
             return new LockManagerBuilder().build();
         }
     }
@@ -450,7 +450,7 @@ class CoordinationAutoConfigurationTests {
     static class OwnStore {
 
         @Bean
-        RecordingStore ownStore(TimeSource time) {
+        RecordingStore customStore(TimeSource time) {
             return new RecordingStore(time);
         }
     }
@@ -459,7 +459,7 @@ class CoordinationAutoConfigurationTests {
     static class OwnWakeUps {
 
         @Bean
-        RecordingWakeUps ownWakeUps() {
+        RecordingWakeUps customWakeUps() {
             return new RecordingWakeUps();
         }
     }

@@ -190,8 +190,8 @@ class CoordinationMessagesAutoConfigurationTests {
 
     @Test
     void customCodecReplacesTheDefault() {
-        context.withBean("own", PlainPayloadCodec.class)
-                .run(started -> assertThat(started).getBean(PayloadCodec.class).isSameAs(started.getBean("own")));
+        context.withBean("custom", PlainPayloadCodec.class)
+                .run(started -> assertThat(started).getBean(PayloadCodec.class).isSameAs(started.getBean("custom")));
     }
 
     @Test

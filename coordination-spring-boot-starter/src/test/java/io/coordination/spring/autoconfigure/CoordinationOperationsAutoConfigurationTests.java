@@ -110,7 +110,7 @@ class CoordinationOperationsAutoConfigurationTests {
     void customExecutorReplacesTheDefault() {
         context.withUserConfiguration(OwnExecutor.class).run(started -> {
             assertThat(started).hasSingleBean(AtomicOperationExecutor.class).hasSingleBean(OperationsView.class);
-            assertThat(started.getBean(AtomicOperationExecutor.class)).isSameAs(started.getBean("ownExecutor"));
+            assertThat(started.getBean(AtomicOperationExecutor.class)).isSameAs(started.getBean("customExecutor"));
         });
     }
 
@@ -313,7 +313,7 @@ class CoordinationOperationsAutoConfigurationTests {
     static class OwnExecutor {
 
         @Bean
-        AtomicOperationExecutor ownExecutor() {
+        AtomicOperationExecutor customExecutor() {
             return AtomicOperationExecutor.create();
         }
     }
@@ -355,7 +355,7 @@ class CoordinationOperationsAutoConfigurationTests {
     static class OwnSurroundings {
 
         @Bean
-        SeenKeys seenKeys() {
+        SeenKeys logKeyRecorder() {
             return new SeenKeys();
         }
     }
