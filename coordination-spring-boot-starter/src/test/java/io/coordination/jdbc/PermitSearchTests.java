@@ -83,14 +83,14 @@ class PermitSearchTests {
     void searchesInOneBatchGetDifferentPermits() throws Exception {
         answers(List.of(plain(FIRST, "b"), plain(FIRST.plus(1), "b"), plain(FIRST.plus(2), "b")));
 
-        List<AcquireAnswer> answers = answers(List.of(
+        List<AcquireAnswer> results = answers(List.of(
                 search(FIRST),
                 search(FIRST.plus(1)),
                 search(FIRST.plus(3)),
                 LeaseStoreFixture.request(Resource.named("report"), "a")));
 
-        assertThat(answers.subList(0, 3)).map(answer -> permit(answer).number()).containsExactlyInAnyOrder(3, 4, 5);
-        assertThat(answers.get(3)).isInstanceOf(AcquireAnswer.Granted.class);
+        assertThat(results.subList(0, 3)).map(answer -> permit(answer).number()).containsExactlyInAnyOrder(3, 4, 5);
+        assertThat(results.get(3)).isInstanceOf(AcquireAnswer.Granted.class);
     }
 
     @Test
