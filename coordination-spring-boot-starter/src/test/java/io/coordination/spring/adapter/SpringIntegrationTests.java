@@ -68,16 +68,16 @@ class SpringIntegrationTests {
 
         @Bean
         IntegrationFlow parts(LockRegistry<?> locks) {
-            return flow -> flow.resequence(candidate ->
-                            candidate.lockRegistry(locks).messageStore(SORTED).releasePartialSequences(true))
-                    .aggregate(candidate -> candidate.lockRegistry(locks).messageStore(PARTS))
+            return flow -> flow.resequence(spec ->
+                            spec.lockRegistry(locks).messageStore(SORTED).releasePartialSequences(true))
+                    .aggregate(spec -> spec.lockRegistry(locks).messageStore(PARTS))
                     .handle(message -> AGGREGATED.send(message));
         }
 
         @Bean
         IntegrationFlow leaderOnly() {
             return flow -> flow.bridge(
-                            candidate -> candidate.id("poller").role("polling").autoStartup(false))
+                            spec -> spec.id("poller").role("polling").autoStartup(false))
                     .nullChannel();
         }
 
@@ -167,11 +167,11 @@ class SpringIntegrationTests {
 
     private void awaitLeader(ConfigurableApplicationContext leader) {
         eventually(() -> assertThat(instances.running)
-                .filteredOn(candidate -> candidate
+                .filteredOn(instance -> instance
                                 .getBean(LockRegistryLeaderInitiator.class)
                                 .getContext()
                                 .isLeader()
-                        && candidate.getBean("poller", AbstractEndpoint.class).isRunning())
+                        && instance.getBean("poller", AbstractEndpoint.class).isRunning())
                 .containsExactly(leader));
     }
 
