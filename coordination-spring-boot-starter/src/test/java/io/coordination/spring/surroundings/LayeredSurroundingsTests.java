@@ -41,16 +41,16 @@ class LayeredSurroundingsTests {
 
         surrounding.enter().close();
 
-        assertThat(events).containsExactly("a in", "b in", "b out", "a out");
+        assertThat(events).containsExactly("a entered", "b entered", "b closed", "a closed");
     }
 
     @Test
     void enteredLayersAreClosedWhenNextFailsToEnter() {
         Surrounding surrounding = layered(new Layer("a"), new FailingOnEnterAndEnd("b"), new Layer("c"));
 
-        assertThatThrownBy(surrounding::enter).hasMessage("b in");
+        assertThatThrownBy(surrounding::enter).hasMessage("b entered");
 
-        assertThat(events).containsExactly("a in", "a out");
+        assertThat(events).containsExactly("a entered", "a closed");
     }
 
     @Test
@@ -59,21 +59,21 @@ class LayeredSurroundingsTests {
                 .enter();
 
         assertThatThrownBy(scope::close)
-                .hasMessage("c out")
+                .hasMessage("c closed")
                 .satisfies(e -> assertThat(e.getSuppressed())
                         .singleElement()
-                        .hasToString("java.lang.IllegalStateException: b out"));
+                        .hasToString("java.lang.IllegalStateException: b closed"));
 
-        assertThat(events).containsExactly("a in", "a out");
+        assertThat(events).containsExactly("a entered", "a closed");
     }
 
     @Test
     void allLayersAreNotifiedOfEndEvenIfOneFails() {
         Surrounding surrounding = layered(new FailingOnEnterAndEnd("a"), new Layer("b"));
 
-        assertThatThrownBy(() -> surrounding.ended(REPORT)).hasMessage("a end");
+        assertThatThrownBy(() -> surrounding.ended(REPORT)).hasMessage("a ended");
 
-        assertThat(events).containsExactly("b end");
+        assertThat(events).containsExactly("b ended");
     }
 
     private static Surrounding layered(OperationSurroundings... layers) {
@@ -105,15 +105,15 @@ class LayeredSurroundingsTests {
         }
 
         void onEnter() {
-            events.add(name + " in");
+            events.add(name + " entered");
         }
 
         void onClose() {
-            events.add(name + " out");
+            events.add(name + " closed");
         }
 
         void onEnd() {
-            events.add(name + " end");
+            events.add(name + " ended");
         }
     }
 
@@ -125,12 +125,12 @@ class LayeredSurroundingsTests {
 
         @Override
         void onEnter() {
-            throw new IllegalStateException(name + " in");
+            throw new IllegalStateException(name + " entered");
         }
 
         @Override
         void onEnd() {
-            throw new IllegalStateException(name + " end");
+            throw new IllegalStateException(name + " ended");
         }
     }
 
@@ -145,7 +145,7 @@ class LayeredSurroundingsTests {
 
         @Override
         void onClose() {
-            throw new IllegalStateException(name + " out");
+            throw new IllegalStateException(name + " closed");
         }
     }
 }
