@@ -39,9 +39,9 @@ class AnnotationValidatorTests {
     void methodsThatCannotBeInterceptedAreReported() {
         assertProblems(
                 LockContext.with(Unreachable.class),
-                "Unreachable.hidden(): a private method",
-                "Unreachable.shared(): a static method",
-                "Unreachable.closed(): a final method");
+                "Unreachable.privateMethod(): a private method",
+                "Unreachable.staticMethod(): a static method",
+                "Unreachable.finalMethod(): a final method");
         assertProblems(lazily(LockContext.with(FinalClass.class)), "FinalClass.run(): the class is final");
     }
 
@@ -69,8 +69,8 @@ class AnnotationValidatorTests {
                 "Keys.arithmetic(): key = \"2026-11\" evaluates to the same value for every call",
                 "Keys.function(Order): key = \"#twice(#order)\" calls an unknown function",
                 "Keys.assigned(Order): key = \"#order = 5\" modifies a value, but must be read-only",
-                "Keys.counted(Order): key = \"#order.stops[0]++\" modifies a value, but must be" + " read-only",
-                "Keys.countedDown(Order): key = \"--#order\" modifies a value, but must be read-only");
+                "Keys.incremented(Order): key = \"#order.stops[0]++\" modifies a value, but must be" + " read-only",
+                "Keys.decremented(Order): key = \"--#order\" modifies a value, but must be read-only");
     }
 
     @Test
@@ -102,7 +102,7 @@ class AnnotationValidatorTests {
         assertProblems(
                 LockContext.with(Results.class),
                 "Results.plainFuture(): it returns Future, whose completion cannot be tracked",
-                "Results.ownFuture(): it returns FutureTask, whose completion cannot be tracked",
+                "Results.customFuture(): it returns FutureTask, whose completion cannot be tracked",
                 "Results.publisher(): it returns Publisher, whose subscriptions cannot be tracked",
                 "Results.javaPublisher(): it returns Publisher, whose subscriptions cannot be tracked",
                 "Results.skippedPrimitive(): a skipped call has no value for its return type, which is int",
@@ -120,13 +120,13 @@ class AnnotationValidatorTests {
 
     @Test
     void lazyAndScopedBeansAreValidatedAtStartup() {
-        assertProblems(LockContext.with(LazyBean.class), "LazyBean.closed(): a final method");
+        assertProblems(LockContext.with(LazyBean.class), "LazyBean.finalMethod(): a final method");
         assertProblems(
                 lazily(LockContext.with(Unreachable.class)),
-                "Unreachable.hidden(): a private method",
-                "Unreachable.shared(): a static method",
-                "Unreachable.closed(): a final method");
-        assertProblems(LockContext.with(ScopedBean.class), "ScopedBean.closed(): a final method");
+                "Unreachable.privateMethod(): a private method",
+                "Unreachable.staticMethod(): a static method",
+                "Unreachable.finalMethod(): a final method");
+        assertProblems(LockContext.with(ScopedBean.class), "ScopedBean.finalMethod(): a final method");
     }
 
     @Test
@@ -150,8 +150,8 @@ class AnnotationValidatorTests {
         assertThat(output)
                 .contains("APPLICATION FAILED TO START")
                 .contains("Found 4 invalid method annotations:")
-                .contains("Unreachable.hidden(): a private method cannot be intercepted. Make it public.")
-                .contains("LazyBean.closed(): a final method")
+                .contains("Unreachable.privateMethod(): a private method cannot be intercepted. Make it public.")
+                .contains("LazyBean.finalMethod(): a final method")
                 .contains("Change the annotations");
     }
 
@@ -190,13 +190,13 @@ class AnnotationValidatorTests {
     static class Unreachable {
 
         @WithLock
-        private void hidden() {}
+        private void privateMethod() {}
 
         @WithLock
-        static void shared() {}
+        static void staticMethod() {}
 
         @WithLock
-        final void closed() {}
+        final void finalMethod() {}
     }
 
     static final class FinalClass {
@@ -262,10 +262,10 @@ class AnnotationValidatorTests {
         void assigned(Order order) {}
 
         @WithLock(key = "#order.stops[0]++")
-        void counted(Order order) {}
+        void incremented(Order order) {}
 
         @WithLock(key = "--#order")
-        void countedDown(Order order) {}
+        void decremented(Order order) {}
     }
 
     static class GoodKeys {
@@ -346,7 +346,7 @@ class AnnotationValidatorTests {
         }
 
         @WithLock
-        FutureTask<String> ownFuture() {
+        FutureTask<String> customFuture() {
             return new FutureTask<>(() -> "");
         }
 
@@ -407,14 +407,14 @@ class AnnotationValidatorTests {
     static class LazyBean {
 
         @WithLock
-        final void closed() {}
+        final void finalMethod() {}
     }
 
     @Scope(value = "prototype", proxyMode = ScopedProxyMode.TARGET_CLASS)
     static class ScopedBean {
 
         @WithLock
-        final void closed() {}
+        final void finalMethod() {}
     }
 
     @EnableAutoConfiguration

@@ -63,7 +63,7 @@ class ListenerMethodTests {
         ListenerContext.with(Failing.class)
                 .run(app -> assertThatThrownBy(() -> deliver(app, "seats", "A-12"))
                         .isInstanceOf(IOException.class)
-                        .hasMessage("no paper"));
+                        .hasMessage("listener failed"));
     }
 
     @Test
@@ -128,7 +128,7 @@ class ListenerMethodTests {
         ListenerContext.with(Configured.class)
                 .withPropertyValues("seats.topic=seats", "seats.timeout=3s")
                 .run(app -> {
-                    Subscriber<?> usual = synchronizer(app).subscriber("listenerMethodTests.Configured.usual");
+                    Subscriber<?> usual = synchronizer(app).subscriber("listenerMethodTests.Configured.defaults");
                     assertThat(usual.topic()).isEqualTo("seats");
                     assertThat(usual.options()).isEqualTo(SubscriberOptions.defaults());
 
@@ -141,7 +141,7 @@ class ListenerMethodTests {
                                     .withTimeout(Duration.ofSeconds(3)));
 
                     assertThat(synchronizer(app)
-                                    .subscriber("listenerMethodTests.Configured.own")
+                                    .subscriber("listenerMethodTests.Configured.composed")
                                     .topic())
                             .isEqualTo("sold");
                 });
@@ -220,7 +220,7 @@ class ListenerMethodTests {
 
         @CausalListener("seats")
         void on(String seat) throws IOException {
-            throw new IOException("no paper");
+            throw new IOException("listener failed");
         }
     }
 
@@ -312,7 +312,7 @@ class ListenerMethodTests {
     static class Configured {
 
         @CausalListener("seats")
-        void usual(String seat) {}
+        void defaults(String seat) {}
 
         @CausalListener(
                 topic = "${seats.topic}",
@@ -323,7 +323,7 @@ class ListenerMethodTests {
         void other(String seat) {}
 
         @OnSold(threads = 2)
-        void own(String seat) {}
+        void composed(String seat) {}
     }
 
     static class Ledger {
