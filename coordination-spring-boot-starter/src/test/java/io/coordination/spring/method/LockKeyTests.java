@@ -104,7 +104,7 @@ class LockKeyTests {
                 () -> new Show(Date.from(instant), new Seat(3, 12)),
                 "Show[begin=2027-03-04T22:30:05.123Z, seat=Seat[row=3, number=12]]");
         keys.put(() -> new Row(Set.of("c", "a", "b")), "Row[seats=[a, b, c]]");
-        keys.put(() -> new CustomToString(Date.from(instant)), "told");
+        keys.put(() -> new CustomToString(Date.from(instant)), "custom");
         return keys;
     }
 
@@ -240,7 +240,7 @@ class LockKeyTests {
 
         @Override
         public String toString() {
-            return "told";
+            return "custom";
         }
     }
 

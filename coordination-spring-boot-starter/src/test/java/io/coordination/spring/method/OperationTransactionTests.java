@@ -81,7 +81,7 @@ class OperationTransactionTests {
             Accounts accounts = app.getBean(Accounts.class);
             Office office = app.getBean(Office.class);
             assertThatIllegalStateException().isThrownBy(() -> office.inTransaction(() -> accounts.charge("1", true)));
-            assertThat(accounts.refunds()).containsExactly("1 as no paper");
+            assertThat(accounts.refunds()).containsExactly("1 because no paper");
 
             assertThatIllegalStateException()
                     .isThrownBy(() -> office.inTransaction(() -> {
@@ -169,7 +169,7 @@ class OperationTransactionTests {
 
         @Transactional
         public void refund(String order, boolean fails, Throwable cause) {
-            jdbc.update("insert into refund (what) values (?)", order + " as " + cause.getMessage());
+            jdbc.update("insert into refund (what) values (?)", order + " because " + cause.getMessage());
         }
 
         int amount() {

@@ -102,9 +102,9 @@ class OperationValidatorTests {
     @Test
     void dependencyCycleAcrossBeansIsReportedWithItsPath() {
         assertProblems(
-                LockContext.with(Circle.class, RestOfCircle.class),
-                "Circle.first(String): the operation depends on itself: a -> b -> c -> a.",
-                "RestOfCircle.self(String): the operation depends on itself: self -> self.");
+                LockContext.with(Cycle.class, RestOfCycle.class),
+                "Cycle.first(String): the operation depends on itself: a -> b -> c -> a.",
+                "RestOfCycle.self(String): the operation depends on itself: self -> self.");
     }
 
     @Test
@@ -124,12 +124,12 @@ class OperationValidatorTests {
     @Test
     void lockAndOperationProblemsAreReportedTogether() {
         assertProblems(
-                LockContext.with(Unreachable.class, AnnotationValidatorTests.LazyBean.class, Circle.class),
+                LockContext.with(Unreachable.class, AnnotationValidatorTests.LazyBean.class, Cycle.class),
                 "Unreachable.hidden(): a private method",
                 "Unreachable.future(): it returns Future",
                 "Unreachable.publisher(): it returns Publisher",
                 "LazyBean.closed(): a final method",
-                "Circle.first(String): dependsOn = \"b\" is not the name of an annotated operation");
+                "Cycle.first(String): dependsOn = \"b\" is not the name of an annotated operation");
     }
 
     @Test
@@ -263,13 +263,13 @@ class OperationValidatorTests {
         void more(String id) {}
     }
 
-    static class Circle {
+    static class Cycle {
 
         @AtomicOperation(name = "a", id = "#id", dependsOn = "b")
         void first(String id) {}
     }
 
-    static class RestOfCircle {
+    static class RestOfCycle {
 
         @AtomicOperation(name = "b", id = "#id", dependsOn = "c")
         void second(String id) {}
@@ -321,7 +321,7 @@ class OperationValidatorTests {
 
     static class RollbackBase<T> {
 
-        void undoAbove(T value, RollbackContext context) {}
+        void inheritedUndo(T value, RollbackContext context) {}
     }
 
     static class ValidOperations extends RollbackBase<String> {
@@ -329,8 +329,8 @@ class OperationValidatorTests {
         @AtomicOperation(name = "good:colon")
         void colonWithoutId() {}
 
-        @AtomicOperation(rollback = "undoAbove")
-        void above(String id) {}
+        @AtomicOperation(rollback = "inheritedUndo")
+        void inheritedRollback(String id) {}
 
         @AtomicOperation(rollback = "undoStage")
         int primitive(int number) {

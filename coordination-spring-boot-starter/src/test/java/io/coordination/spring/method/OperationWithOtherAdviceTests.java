@@ -146,14 +146,14 @@ class OperationWithOtherAdviceTests {
             recordTransactionOutcome();
         }
 
-        @AtomicOperation(rollback = "undoInPrivate")
+        @AtomicOperation(rollback = "privateUndo")
         @Transactional
         public void rolledBack() {
             recordTransactionOutcome();
             throw new IllegalStateException("failed");
         }
 
-        private void undoInPrivate() {
+        private void privateUndo() {
             events.add("undone, in a transaction: " + TransactionSynchronizationManager.isActualTransactionActive());
         }
 

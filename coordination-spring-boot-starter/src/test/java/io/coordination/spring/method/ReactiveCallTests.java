@@ -83,8 +83,8 @@ class ReactiveCallTests {
     @Test
     void errorReleasesTheLock() {
         run((feed, locks, time) -> {
-            StepVerifier.create(feed.mono(() -> Mono.error(new IllegalStateException("own"))))
-                    .verifyErrorMessage("own");
+            StepVerifier.create(feed.mono(() -> Mono.error(new IllegalStateException("publisher failed"))))
+                    .verifyErrorMessage("publisher failed");
             StepVerifier.create(feed.flux(() -> {
                         throw new IllegalStateException("thrown");
                     }))
@@ -205,9 +205,9 @@ class ReactiveCallTests {
     @Test
     void publisherErrorTakesPrecedenceOverLeaseLoss() {
         run((feed, locks, time) -> assertThatThrownBy(() -> feed.mono(
-                                () -> loseLease(time).then(Mono.error(new IllegalStateException("own"))))
+                                () -> loseLease(time).then(Mono.error(new IllegalStateException("publisher failed"))))
                         .block(TIMEOUT))
-                .hasMessage("own")
+                .hasMessage("publisher failed")
                 .satisfies(failure ->
                         assertThat(failure.getSuppressed()).hasAtLeastOneElementOfType(LeaseLostException.class)));
     }
