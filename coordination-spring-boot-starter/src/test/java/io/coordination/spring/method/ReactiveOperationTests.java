@@ -155,7 +155,7 @@ class ReactiveOperationTests {
                             () -> Mono.fromCallable(() -> {
                                         inside.countDown();
                                         awaitUninterruptibly(release);
-                                        feed.notes().add("the call returns");
+                                        feed.notes().add("call returned");
                                         return "late";
                                     })
                                     .subscribeOn(Schedulers.boundedElastic()))
@@ -254,7 +254,7 @@ class ReactiveOperationTests {
             AtomicReference<OperationContext> outerContext = new AtomicReference<>();
             feed.mono("outer", () -> {
                         outerContext.set(executor.current().orElseThrow());
-                        return Mono.just("over");
+                        return Mono.just("done");
                     })
                     .block(TIMEOUT);
             assertThat(feed.mono("late", () -> Mono.just("own turn"))
@@ -382,17 +382,17 @@ class ReactiveOperationTests {
             notes.add("undone " + name + " " + context.reason());
         }
 
-        @AtomicOperation(timeout = "50ms", rollback = "undoBriefly")
+        @AtomicOperation(timeout = "50ms", rollback = "undoAfterTimeout")
         Mono<String> briefMono(Supplier<Mono<String>> body) {
             return body.get();
         }
 
-        @AtomicOperation(timeout = "50ms", rollback = "undoBriefly")
+        @AtomicOperation(timeout = "50ms", rollback = "undoAfterTimeout")
         Flux<String> briefFlux(Supplier<Flux<String>> body) {
             return body.get();
         }
 
-        private void undoBriefly() {
+        private void undoAfterTimeout() {
             notes.add("undone");
         }
 

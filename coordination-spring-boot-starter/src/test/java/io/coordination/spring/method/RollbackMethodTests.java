@@ -32,7 +32,7 @@ class RollbackMethodTests {
             assertThatThrownBy(() -> till.withContextOnly("d", 4)).hasMessage("failed d");
             assertThatThrownBy(() -> till.withNothing("e", 5)).hasMessage("failed e");
             assertThat(till.notes())
-                    .containsExactly("a1", "b2 FAILED 1", "c3 failed c", "Till.withContextOnly", "nothing");
+                    .containsExactly("a1", "b2 FAILED 1", "c3 failed c", "Checkout.withContextOnly", "nothing");
         });
     }
 
@@ -91,7 +91,7 @@ class RollbackMethodTests {
             assertThatThrownBy(() -> account.transferUndoneByPrivateMethod("y")).hasMessage("failed y");
             assertThat(account.entries()).containsExactly("undone x in undo", "undone y in null");
             assertThatThrownBy(() -> account.transferUndoneInSuperclass("z")).hasMessage("failed z");
-            assertThat(account.entries()).last().isEqualTo("undone z in undoAbove");
+            assertThat(account.entries()).last().isEqualTo("undone z in undoInSuperclass");
         });
     }
 
@@ -272,7 +272,7 @@ class RollbackMethodTests {
         }
 
         @Transactional
-        protected void undoAbove(String id) {
+        protected void undoInSuperclass(String id) {
             note("undone " + id);
         }
 
@@ -303,18 +303,18 @@ class RollbackMethodTests {
             note("undone " + id);
         }
 
-        @AtomicOperation(rollback = "undoInPrivate")
+        @AtomicOperation(rollback = "undoPrivately")
         @Transactional
         public void transferUndoneByPrivateMethod(String id) {
             note("done " + id);
             throw new IllegalStateException("failed " + id);
         }
 
-        private void undoInPrivate(String id) {
+        private void undoPrivately(String id) {
             note("undone " + id);
         }
 
-        @AtomicOperation(rollback = "undoAbove")
+        @AtomicOperation(rollback = "undoInSuperclass")
         @Transactional
         public void transferUndoneInSuperclass(String id) {
             note("done " + id);

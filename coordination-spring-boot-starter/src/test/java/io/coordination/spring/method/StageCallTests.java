@@ -46,8 +46,8 @@ class StageCallTests {
     void failingStageReleasesLock() {
         run((app, jobs, locks) -> {
             CompletionStage<String> result = jobs.stage(() -> work);
-            work.completeExceptionally(new IllegalStateException("own"));
-            assertThatThrownBy(result.toCompletableFuture()::join).hasRootCauseMessage("own");
+            work.completeExceptionally(new IllegalStateException("work failed"));
+            assertThatThrownBy(result.toCompletableFuture()::join).hasRootCauseMessage("work failed");
             assertThat(locks.locks()).isEmpty();
         });
     }
@@ -56,9 +56,9 @@ class StageCallTests {
     void throwingMethodReleasesLock() {
         run((app, jobs, locks) -> {
             assertThatThrownBy(() -> jobs.future(() -> {
-                        throw new IllegalStateException("own");
+                        throw new IllegalStateException("work failed");
                     }))
-                    .hasMessage("own");
+                    .hasMessage("work failed");
             assertThat(locks.locks()).isEmpty();
             assertThat(locks.current()).isEmpty();
         });
@@ -117,9 +117,9 @@ class StageCallTests {
     void workFailureTakesPrecedenceOverLostLease() {
         run((app, jobs, locks) -> {
             CompletableFuture<String> result = jobs.future(() -> loseLease(app, locks));
-            work.completeExceptionally(new IllegalStateException("own"));
+            work.completeExceptionally(new IllegalStateException("work failed"));
             assertThatThrownBy(result::join)
-                    .hasRootCauseMessage("own")
+                    .hasRootCauseMessage("work failed")
                     .satisfies(thrown -> assertThat(thrown.getCause().getSuppressed())
                             .hasSize(1)
                             .hasOnlyElementsOfType(LeaseLostException.class));

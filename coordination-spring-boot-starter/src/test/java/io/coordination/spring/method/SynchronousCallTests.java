@@ -33,9 +33,9 @@ class SynchronousCallTests {
     void lockIsReleasedWhenMethodThrows() {
         LockContext.with(Desk.class).run(app -> {
             assertThatThrownBy(() -> app.getBean(Desk.class).run("1", () -> {
-                        throw new IllegalStateException("own");
+                        throw new IllegalStateException("method failed");
                     }))
-                    .hasMessage("own");
+                    .hasMessage("method failed");
             assertThat(app.getBean(DistributedLockManager.class).locks()).isEmpty();
         });
     }
@@ -181,9 +181,9 @@ class SynchronousCallTests {
             JumpingTime time = app.getBean(JumpingTime.class);
             assertThatThrownBy(() -> app.getBean(Desk.class).guarded(() -> {
                         time.expire(locks.current().orElseThrow());
-                        throw new IllegalStateException("own");
+                        throw new IllegalStateException("method failed");
                     }))
-                    .hasMessage("own")
+                    .hasMessage("method failed")
                     .satisfies(thrown -> assertThat(thrown.getSuppressed())
                             .hasSize(1)
                             .hasOnlyElementsOfType(LeaseLostException.class));

@@ -95,7 +95,7 @@ class SynchronousOperationTests {
                     inside.await();
                     CompletableFuture<Object> second = OperationContexts.onOtherThread(() ->
                             desk.sharesKey("customer-7", () -> executor.counts().running()));
-                    assertThat(desk.sharesKey("customer-8", () -> "beside")).isEqualTo("beside");
+                    assertThat(desk.sharesKey("customer-8", () -> "concurrent")).isEqualTo("concurrent");
                     await().until(() -> executor.operations().size() == 2);
                     assertThat(executor.operations())
                             .extracting(OperationStatus::key)
@@ -157,7 +157,7 @@ class SynchronousOperationTests {
                         throw error;
                     }))
                     .isSameAs(error);
-            InterruptedException interruption = new InterruptedException("own");
+            InterruptedException interruption = new InterruptedException("thrown by the method");
             assertThatThrownBy(() -> desk.plain(() -> {
                         throw interruption;
                     }))
@@ -196,7 +196,7 @@ class SynchronousOperationTests {
         run((app, desk, executor) -> {
             CountDownLatch inside = new CountDownLatch(1);
             CountDownLatch release = new CountDownLatch(1);
-            IOException failure = new IOException("both");
+            IOException failure = new IOException("shared failure");
             CompletableFuture<Object> first = OperationContexts.onOtherThread(() -> desk.joined("7", () -> {
                 inside.countDown();
                 release.await();

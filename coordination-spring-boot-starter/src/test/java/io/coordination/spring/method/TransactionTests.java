@@ -100,7 +100,7 @@ class TransactionTests {
             JumpingTime time = app.getBean(JumpingTime.class);
             DistributedLockManager locks = app.getBean(DistributedLockManager.class);
             assertThatThrownBy(() -> locks.run(
-                            Resource.named("own"),
+                            Resource.named("programmatic"),
                             lease -> transaction(app).executeWithoutResult(status -> {
                                 sales.insert();
                                 time.expire(lease);
