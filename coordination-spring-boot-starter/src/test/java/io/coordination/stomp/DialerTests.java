@@ -86,9 +86,9 @@ class DialerTests {
     private static Frame nextIgnoringAutoReplies(TestEnd end) {
         while (true) {
             Frame next = end.next();
-            boolean answer = next instanceof Frame.Pong pong && pong.wallMicros() == 7
+            boolean isAutoReply = next instanceof Frame.Pong pong && pong.wallMicros() == 7
                     || next instanceof Frame.Acknowledged acknowledged && acknowledged.number() < 1_000_000;
-            if (!answer) {
+            if (!isAutoReply) {
                 return next;
             }
         }
@@ -178,9 +178,9 @@ class DialerTests {
             TestEnd remote = hub.nextEnd();
             remote.next();
             remote.next();
-            local.pipe().write(List.of(TestEnd.message(0, "d", "last words"), new Frame.Refused("enough")), () -> {});
+            local.pipe().write(List.of(TestEnd.message(0, "d", "final message"), new Frame.Refused("enough")), () -> {});
             local.pipe().close();
-            assertThat(remote.next()).isEqualTo(TestEnd.message(0, "d", "last words"));
+            assertThat(remote.next()).isEqualTo(TestEnd.message(0, "d", "final message"));
             assertThat(remote.next()).isEqualTo(new Frame.Refused("enough"));
             remote.end();
         }
