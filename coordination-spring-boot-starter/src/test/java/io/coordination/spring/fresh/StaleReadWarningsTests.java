@@ -113,7 +113,7 @@ class StaleReadWarningsTests {
     void snapshotRemediesSuppressWarning(CapturedOutput log) {
         bank.inTransaction(TransactionDefinition.ISOLATION_READ_COMMITTED, () -> {
             read();
-            take(bank.locks);
+            acquireLock(bank.locks);
         });
         bank.inTransaction(TransactionDefinition.ISOLATION_DEFAULT, () -> {
             bank.find(id);
@@ -133,14 +133,14 @@ class StaleReadWarningsTests {
             pool.setTransactionIsolation("TRANSACTION_REPEATABLE_READ");
             TransactionTemplate transaction = new TransactionTemplate(new JdbcTransactionManager(pool));
             for (int i = 0; i < 2; i++) {
-                transaction.executeWithoutResult(status -> take(locks));
+                transaction.executeWithoutResult(status -> acquireLock(locks));
             }
             assertThat(log).doesNotContain(WARNING);
             transaction.executeWithoutResult(status -> {
                 new JdbcTemplate(pool).queryForList("select id from Wallet");
-                take(locks);
+                acquireLock(locks);
             });
-            assertThat(log).containsOnlyOnce(SNAPSHOT).contains("StaleReadWarningsTests.take may read");
+            assertThat(log).containsOnlyOnce(SNAPSHOT).contains("StaleReadWarningsTests.acquireLock may read");
         }
     }
 
@@ -150,7 +150,7 @@ class StaleReadWarningsTests {
                 .build();
     }
 
-    private static void take(DistributedLockManager locks) {
+    private static void acquireLock(DistributedLockManager locks) {
         try {
             locks.run(Resource.named("report"), lease -> {});
         } catch (InterruptedException e) {

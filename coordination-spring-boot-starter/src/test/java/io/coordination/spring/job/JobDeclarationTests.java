@@ -90,9 +90,9 @@ class JobDeclarationTests {
         }
 
         @Scheduled(fixedRateString = "1d")
-        @WithLock(name = "inTurn")
-        public void inTurn() {
-            recorder.record("inTurn");
+        @WithLock(name = "withLock")
+        public void withLock() {
+            recorder.record("withLock");
         }
 
         @Scheduled(fixedRateString = "1d")
@@ -314,7 +314,7 @@ class JobDeclarationTests {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"oneTime", "atEachStart", "inTurn", "unlocked", "registered"})
+    @ValueSource(strings = {"oneTime", "atEachStart", "withLock", "unlocked", "registered"})
     void otherScheduledCallsAreNotTicks(String task) {
         assertThat(runs.await(task, 1).get(0).tick()).isNull();
         assertThat(instance.jobs().names()).doesNotContain(task);

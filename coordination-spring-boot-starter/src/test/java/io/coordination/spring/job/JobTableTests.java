@@ -164,9 +164,9 @@ class JobTableTests {
         }
 
         @Scheduled(fixedRate = 50)
-        @WithLock(name = "inTurn")
-        public void inTurn() {
-            recorder.record("inTurn");
+        @WithLock(name = "withLock")
+        public void withLock() {
+            recorder.record("withLock");
         }
 
         @SchedulerLock(name = "direct")
@@ -177,7 +177,7 @@ class JobTableTests {
     void applicationWithoutJobsGetsNoTableOrThread() {
         Set<Thread> before = Thread.getAllStackTraces().keySet();
         JobInstance instance = start(NoJobs.class, "sa", "spring.aop.proxy-target-class=true");
-        runs.await("inTurn", 2);
+        runs.await("withLock", 2);
 
         assertThat(instance.jobs().statuses()).isEmpty();
         assertThat(instance.jobs().histories()).isEmpty();
