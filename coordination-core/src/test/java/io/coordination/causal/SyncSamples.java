@@ -39,18 +39,18 @@ final class SyncSamples {
     private SyncSamples() {}
 
     static SortedMap<String, SyncMessage> all() {
-        SortedMap<String, SyncMessage> all = new TreeMap<>();
-        all.put("published, first", published(new MessageId(BOX_A, 1), List.of(), Guarantee.ACCEPTED));
-        all.put(
+        SortedMap<String, SyncMessage> samples = new TreeMap<>();
+        samples.put("published, first", published(new MessageId(BOX_A, 1), List.of(), Guarantee.ACCEPTED));
+        samples.put(
                 "published, after others",
                 published(
                         new MessageId(BOX_A, 200),
                         List.of(new MessageId(BOX_B, 300), new MessageId(BOX_C, 1)),
                         Guarantee.DELIVERED));
-        all.put(
+        samples.put(
                 "published, of another",
                 published(new MessageId(BOX_B, 5), List.of(new MessageId(BOX_A, 199)), Guarantee.HANDLED));
-        all.put(
+        samples.put(
                 "published, edge",
                 new Published(
                         new MessageId(new ProcessId("x", Long.MAX_VALUE), Long.MAX_VALUE),
@@ -58,8 +58,8 @@ final class SyncSamples {
                         "t",
                         Body.of(new byte[0]),
                         Guarantee.ACCEPTED));
-        all.put("digest, begins", new Digest(BOX_B.incarnation(), 1, Phase.JOINING, List.of()));
-        all.put(
+        samples.put("digest, begins", new Digest(BOX_B.incarnation(), 1, Phase.JOINING, List.of()));
+        samples.put(
                 "digest, takes part",
                 new Digest(
                         BOX_B.incarnation(),
@@ -70,17 +70,17 @@ final class SyncSamples {
                                 new Progress(BOX_A, Presence.LINKED, 200, 200, 198, 190, 180),
                                 new Progress(BOX_B, Presence.LINKED, 300, 301, 301, 301, 301),
                                 Progress.terminated(new ProcessId("box-b", MILLIS), 12))));
-        all.put("digest, has missed something", new Digest(0, 78, Phase.RESYNCING, List.of()));
-        all.put("digest, leaves", new Digest(BOX_C.incarnation(), Long.MAX_VALUE, Phase.LEAVING, List.of()));
-        all.put(
+        samples.put("digest, has missed something", new Digest(0, 78, Phase.RESYNCING, List.of()));
+        samples.put("digest, leaves", new Digest(BOX_C.incarnation(), Long.MAX_VALUE, Phase.LEAVING, List.of()));
+        samples.put(
                 "wanted",
                 new ResendRequest(
                         BOX_B, List.of(new Range(7, 7), new Range(9, 264), new Range(1_000, Long.MAX_VALUE))));
-        all.put("forgotten", new Forgotten(BOX_A, 199));
-        all.put("cut wanted, first", new CutRequest(MILLIS << 10, 0, Map.of()));
-        all.put("cut wanted, next part", new CutRequest(-1, 341, Map.of(BOX_A, 3L, BOX_B, 4L)));
-        all.put("cut part", new CutPart(MILLIS << 10, 0, 1, Body.of(text("state"))));
-        return all;
+        samples.put("forgotten", new Forgotten(BOX_A, 199));
+        samples.put("cut wanted, first", new CutRequest(MILLIS << 10, 0, Map.of()));
+        samples.put("cut wanted, next part", new CutRequest(-1, 341, Map.of(BOX_A, 3L, BOX_B, 4L)));
+        samples.put("cut part", new CutPart(MILLIS << 10, 0, 1, Body.of(text("state"))));
+        return samples;
     }
 
     private static Published published(MessageId id, List<MessageId> dependencies, Guarantee guarantee) {

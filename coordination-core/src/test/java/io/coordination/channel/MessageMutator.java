@@ -65,11 +65,11 @@ public final class MessageMutator {
     }
 
     private byte[] flipByte(byte[] bytes, int position) {
-        byte[] flipByte = bytes.clone();
-        if (position < flipByte.length) {
-            flipByte[position] ^= (byte) (random.nextBoolean() ? 1 << random.nextInt(8) : random.nextInt(256));
+        byte[] mutated = bytes.clone();
+        if (position < mutated.length) {
+            mutated[position] ^= (byte) (random.nextBoolean() ? 1 << random.nextInt(8) : random.nextInt(256));
         }
-        return flipByte;
+        return mutated;
     }
 
     private byte[] random(int length) {
@@ -83,9 +83,9 @@ public final class MessageMutator {
     }
 
     private static byte[] concat(byte[] first, byte[] second, byte[] third) {
-        byte[] concat = Arrays.copyOf(first, first.length + second.length + third.length);
-        System.arraycopy(second, 0, concat, first.length, second.length);
-        System.arraycopy(third, 0, concat, first.length + second.length, third.length);
-        return concat;
+        byte[] result = Arrays.copyOf(first, first.length + second.length + third.length);
+        System.arraycopy(second, 0, result, first.length, second.length);
+        System.arraycopy(third, 0, result, first.length + second.length, third.length);
+        return result;
     }
 }
