@@ -124,9 +124,9 @@ class JobSchedulerTests {
         }
 
         @Scheduled(cron = "0 30 2 * * *", zone = "Europe/Berlin")
-        @SchedulerLock(name = "caughtUp", catchUp = 3)
-        public void caughtUp() {
-            recorder.record("caughtUp");
+        @SchedulerLock(name = "withCatchUp", catchUp = 3)
+        public void withCatchUp() {
+            recorder.record("withCatchUp");
         }
 
         @Scheduled(cron = "${changed.cron}")
@@ -147,14 +147,14 @@ class JobSchedulerTests {
         JobInstance before = instances.start(
                 "H2", List.of(Nightly.class), "clock.date=2131-03-15T12:00:00Z", "changed.cron=0 0 4 * * *");
         assertThat(runs.await("march", 1).get(0).tick().time()).asString().startsWith("2131-03-15T12:");
-        assertThat(before.status("caughtUp").nextRun()).isEqualTo("2131-03-16T01:30:00Z");
+        assertThat(before.status("withCatchUp").nextRun()).isEqualTo("2131-03-16T01:30:00Z");
         before.context().close();
 
         JobInstance after = instances.start(
                 "H2", List.of(Nightly.class), "clock.date=2131-03-26T12:00:00Z", "changed.cron=0 0 5 * * *");
-        after.awaitHistory("caughtUp", 3);
+        after.awaitHistory("withCatchUp", 3);
         // Daylight saving time starts on the 25th
-        assertThat(runs.of("caughtUp"))
+        assertThat(runs.of("withCatchUp"))
                 .extracting(Runs.Run::tick)
                 .containsExactlyElementsOf(Stream.of("24T01:30", "25T01:00", "26T00:30")
                         .map(time -> new JobTick(Instant.parse("2131-03-" + time + ":00Z"), JobTick.Cause.CATCH_UP, 1))
@@ -164,6 +164,6 @@ class JobSchedulerTests {
         assertThat(after.jobs().statuses())
                 .filteredOn(status -> !status.name().equals("march"))
                 .extracting(JobStatus::name, JobStatus::overdue)
-                .containsExactly(tuple("changed", false), tuple("lost", true), tuple("caughtUp", false));
+                .containsExactly(tuple("changed", false), tuple("lost", true), tuple("withCatchUp", false));
     }
 }
