@@ -87,7 +87,7 @@ class DeadlockSearchTests {
                 waits.size(),
                 Arrays.stream(wanted).map(Resource::named).toList());
         waits.add(wait);
-        holds.computeIfAbsent(Resource.named(held), first -> new ArrayList<>())
+        holds.computeIfAbsent(Resource.named(held), resource -> new ArrayList<>())
                 .add(new Hold(Resource.named(held), wait));
         return wait;
     }

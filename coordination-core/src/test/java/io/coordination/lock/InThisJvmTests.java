@@ -120,8 +120,8 @@ class InThisJvmTests {
                 }
             }));
         }
-        for (CompletableFuture<Void> item : futures) {
-            item.get();
+        for (CompletableFuture<Void> future : futures) {
+            future.get();
         }
         assertThat(overlaps).hasValue(0);
         assertThat(tokens).hasSize(threads * rounds).isSorted().doesNotHaveDuplicates();
@@ -247,7 +247,7 @@ class InThisJvmTests {
         assertThat(outcome.get()).isInstanceOf(InterruptedException.class);
         assertThat(locks.locks())
                 .singleElement()
-                .satisfies(item -> assertThat(item.waiting()).isZero());
+                .satisfies(status -> assertThat(status.waiting()).isZero());
         held.close();
         assertThat(locks.locks()).isEmpty();
     }
@@ -331,9 +331,9 @@ class InThisJvmTests {
                 .isThrownBy(() -> locks.run(SEAT, lease -> locks.revoke(SEAT)));
         assertThatThrownBy(() -> locks.run(SEAT, lease -> {
                     locks.revoke(SEAT);
-                    throw new IllegalStateException("own");
+                    throw new IllegalStateException("body failed");
                 }))
-                .hasMessage("own")
+                .hasMessage("body failed")
                 .satisfies(failure ->
                         assertThat(failure.getSuppressed()).singleElement().isInstanceOf(LeaseLostException.class));
     }
@@ -385,13 +385,13 @@ class InThisJvmTests {
     void managerRefusesBeyondItsLimits() throws Exception {
         try (DistributedLockManager small =
                 new LockManagerBuilder().maximumWaiting(1).maximumResources(2).build()) {
-            Lease item = small.acquire(Resource.named("one"));
+            Lease held = small.acquire(Resource.named("one"));
             CompletableFuture<Lease> waiting = small.acquireAsync(Resource.named("one"), LockOptions.defaults());
             assertThatThrownBy(() -> small.acquire(Resource.named("one")))
                     .isInstanceOfSatisfying(
                             LockNotAcquiredException.class,
                             full -> assertThat(full.reason()).isEqualTo(LockNotAcquiredException.Reason.FULL));
-            item.close();
+            held.close();
             waiting.get().close();
             small.acquire(Resource.named("one"));
             small.acquire(Resource.named("two"));
@@ -457,8 +457,8 @@ class InThisJvmTests {
             });
             futures.add(done);
         }
-        for (CompletableFuture<Void> item : futures) {
-            item.get();
+        for (CompletableFuture<Void> future : futures) {
+            future.get();
         }
         assertThat(overlaps).hasValue(0);
         assertThat(locks.locks()).isEmpty();

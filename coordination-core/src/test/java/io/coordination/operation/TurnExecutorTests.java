@@ -34,13 +34,13 @@ class TurnExecutorTests {
     @Test
     void executeRunsOnCallingThread() throws Exception {
         Thread caller = Thread.currentThread();
-        Thread body = executor.execute(Operation.of("who", context -> Thread.currentThread()));
+        Thread body = executor.execute(Operation.of("currentThread", context -> Thread.currentThread()));
         assertThat(body).isSameAs(caller);
     }
 
     @Test
     void submitRunsOnWorkerThread() throws Exception {
-        OperationHandle<Thread> handle = executor.submit(Operation.of("who", context -> Thread.currentThread()));
+        OperationHandle<Thread> handle = executor.submit(Operation.of("currentThread", context -> Thread.currentThread()));
         assertThat(handle.await()).isNotSameAs(Thread.currentThread());
         OperationReport report = handle.settled().get(10, TimeUnit.SECONDS);
         assertThat(report.outcome()).isEqualTo(OperationOutcome.SUCCEEDED);

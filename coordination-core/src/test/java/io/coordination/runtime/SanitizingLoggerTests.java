@@ -57,8 +57,8 @@ class SanitizingLoggerTests {
         failure.addSuppressed(new ArithmeticException("b\nforged"));
         cause.addSuppressed(failure);
 
-        log.error("{} has failed", "it", failure);
-        log.atWarn().setCause(failure).log("It has failed");
+        log.error("{} has failed", "The operation", failure);
+        log.atWarn().setCause(failure).log("The operation has failed");
 
         assertThat(lines.list)
                 .hasSize(2)
@@ -78,7 +78,7 @@ class SanitizingLoggerTests {
             failure = new IllegalStateException("safe", failure);
         }
 
-        log.error("It has failed", failure);
+        log.error("The operation has failed", failure);
 
         assertThat(ThrowableProxyUtil.asString(lines.list.get(0).getThrowableProxy()))
                 .doesNotContain("forged");
