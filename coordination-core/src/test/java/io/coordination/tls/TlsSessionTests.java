@@ -56,8 +56,8 @@ class TlsSessionTests {
         } else {
             server = new ProcessKey().towards(clientKey.fingerprint(), null).open(impostor);
         }
-        client.write(text("of the client"));
-        server.write(text("of the server"));
+        client.write(text("from the client"));
+        server.write(text("from the server"));
 
         assertThatExceptionOfType(SSLException.class).isThrownBy(this::exchange).withMessageContaining("registered");
         assertThat(receivedByClient.size() + receivedByServer.size()).isZero();

@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Map;
 import org.springframework.stereotype.Component;
 
-/** The latest news from all instances, in the order in which this instance received them. A restart clears them. */
+/**
+ * The latest news items from all instances, in the order in which this instance received them. A restart clears them.
+ */
 @Component
 class NewsBoard {
 

@@ -69,7 +69,10 @@ class Purchases {
         return new Receipt(order.id(), order.seatId(), order.buyer(), Payments.PRICE_IN_CENTS);
     }
 
-    /** The future fails at the timeout, so the buyer gets a response at once. The rollbacks wait for the payment provider. */
+    /**
+     * The future fails at the timeout, so the buyer gets a response immediately. The rollbacks wait for the payment
+     * provider.
+     */
     private static void await(CompletableFuture<Order> step) {
         try {
             step.join();
