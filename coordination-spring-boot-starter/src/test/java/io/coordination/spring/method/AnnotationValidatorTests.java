@@ -120,7 +120,7 @@ class AnnotationValidatorTests {
 
     @Test
     void lazyAndScopedBeansAreValidatedAtStartup() {
-        assertProblems(LockContext.with(LazyBean.class), "LazyBean.finalMethod(): a final method");
+        assertProblems(LockContext.with(LazyBean.class), "LazyBean.closed(): a final method");
         assertProblems(
                 lazily(LockContext.with(Unreachable.class)),
                 "Unreachable.privateMethod(): a private method",
@@ -151,7 +151,7 @@ class AnnotationValidatorTests {
                 .contains("APPLICATION FAILED TO START")
                 .contains("Found 4 invalid method annotations:")
                 .contains("Unreachable.privateMethod(): a private method cannot be intercepted. Make it public.")
-                .contains("LazyBean.finalMethod(): a final method")
+                .contains("LazyBean.closed(): a final method")
                 .contains("Change the annotations");
     }
 
@@ -404,10 +404,7 @@ class AnnotationValidatorTests {
     }
 
     @Lazy
-    static class LazyBean {
-
-        @WithLock
-        final void finalMethod() {}
+    static class LazyBean { @WithLock final void closed() {}
     }
 
     @Scope(value = "prototype", proxyMode = ScopedProxyMode.TARGET_CLASS)
