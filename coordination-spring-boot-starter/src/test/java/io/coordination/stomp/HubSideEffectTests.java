@@ -96,14 +96,14 @@ class HubSideEffectTests {
      */
     static final class UrlHandlers {
 
-        public static void main(String[] when) {
-            if (when[0].equals("before")) {
+        public static void main(String[] args) {
+            if (args[0].equals("before")) {
                 URL.setURLStreamHandlerFactory(protocol -> null);
             }
             try (TestHub hub = TestHub.trusting()) {
                 RawClient.accepted(hub.endpoint()).close();
             }
-            if (when[0].equals("after")) {
+            if (args[0].equals("after")) {
                 URL.setURLStreamHandlerFactory(protocol -> null);
             }
         }

@@ -27,11 +27,11 @@ final class NastyFrames {
     private static byte[] bytes(String line) {
         int star = line.lastIndexOf(" * ");
         int times = star < 0 ? 1 : Integer.parseInt(line.substring(star + 3));
-        ByteArrayOutputStream all = new ByteArrayOutputStream();
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
         for (int i = 0; i < times; i++) {
-            all.writeBytes(unescaped(star < 0 ? line : line.substring(0, star)));
+            output.writeBytes(unescaped(star < 0 ? line : line.substring(0, star)));
         }
-        return all.toByteArray();
+        return output.toByteArray();
     }
 
     private static byte[] unescaped(String text) {

@@ -98,12 +98,12 @@ class WebSocketCodecTests {
         for (int cut = 0; cut <= text.length; cut++) {
             ByteArrayOutputStream frames = new ByteArrayOutputStream();
             frames.writeBytes(frame(0x01, java.util.Arrays.copyOfRange(text, 0, cut), 0x01020304));
-            frames.writeBytes(frame(0x89, "you there".getBytes(StandardCharsets.UTF_8), 5));
+            frames.writeBytes(frame(0x89, "hello".getBytes(StandardCharsets.UTF_8), 5));
             frames.writeBytes(frame(0x80, java.util.Arrays.copyOfRange(text, cut, text.length), 0x7f000001));
             frames.writeBytes(frame(0x88, new byte[] {3, (byte) 0xe8, 'b', 'y', 'e'}, 9));
             RecordingListener listener = read(frames.toByteArray(), chunkSize);
             assertThat(listener.data()).isEqualTo("text a\u00fc\u20ac\ud83d\ude00z");
-            assertThat(listener.events).containsExactly("ping you there", "the other end closed it: bye");
+            assertThat(listener.events).containsExactly("ping hello", "the other end closed it: bye");
         }
     }
 

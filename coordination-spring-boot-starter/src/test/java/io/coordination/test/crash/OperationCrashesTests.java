@@ -113,7 +113,7 @@ class OperationCrashesTests {
         }
 
         /** This operation is not durable; only its steps are. */
-        @AtomicOperation(name = "insist")
+        @AtomicOperation(name = "buyIgnoringFailures")
         public void insist(Order order) {
             Throwable unused = catchThrowable(() -> steps.reserve(order));
             unused = catchThrowable(() -> steps.charge(order));
