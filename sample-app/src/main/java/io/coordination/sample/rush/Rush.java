@@ -28,7 +28,9 @@ class Rush {
         this.board = board;
     }
 
-    /** Concurrent rushes would distort each other's timings, so a second rush on any instance is refused at once. */
+    /**
+     * Concurrent rushes would distort each other's timings, so a second rush on any instance is refused immediately.
+     */
     @WithLock(name = "rush", waitAtMost = "0s")
     RushResult run(RushKind kind, int buyers, int seats) {
         List<String> targets = readyInstances();
