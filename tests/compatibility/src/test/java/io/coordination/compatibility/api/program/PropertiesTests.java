@@ -74,17 +74,17 @@ class PropertiesTests {
         return copies;
     }
 
-    private static CoordinationProperties copy(CoordinationProperties all) {
-        CoordinationProperties.Jdbc jdbc = all.jdbc();
-        CoordinationProperties.Redis redis = all.redis();
+    private static CoordinationProperties copy(CoordinationProperties source) {
+        CoordinationProperties.Jdbc jdbc = source.jdbc();
+        CoordinationProperties.Redis redis = source.redis();
         return new CoordinationProperties(
-                all.nodeId(),
-                all.store(),
-                copy(all.peers()),
-                copy(all.locks()),
-                copy(all.operations()),
-                copy(all.messages()),
-                new ElectionProperties(mapValues(all.election().groups(), PropertiesTests::copy)),
+                source.nodeId(),
+                source.store(),
+                copy(source.peers()),
+                copy(source.locks()),
+                copy(source.operations()),
+                copy(source.messages()),
+                new ElectionProperties(mapValues(source.election().groups(), PropertiesTests::copy)),
                 new CoordinationProperties.Jdbc(
                         jdbc.dataSource(),
                         jdbc.lockTable(),

@@ -74,9 +74,9 @@ class StateMachinesTests {
                         pay -> pay.on(Event.PAY)
                                 .when("the card is valid", valid)
                                 .then("charge", charge, context -> log.add("refund"))
-                                .then("tell the bank", context -> log.add("told"))
+                                .then("notify the bank", context -> log.add("notified"))
                                 .within(Duration.ofSeconds(5))
-                                .recover(Duration.ofMinutes(1), context -> log.add("look at the account")))
+                                .recover(Duration.ofMinutes(1), context -> log.add("check the account")))
                 .transition(Order.PAID, Order.ISSUED)
                 .internal(Order.RESERVED, remind -> remind.on(Event.REMIND).repeatable())
                 .transitionFromAny(Order.CANCELLED, cancel -> cancel.on(Event.CANCEL), Order.PAID)
@@ -84,7 +84,7 @@ class StateMachinesTests {
     }
 
     private void charge(TransitionContext<Order, Event> context) {
-        context.onRollback(undo -> log.add("not even begun"));
+        context.onRollback(undo -> log.add("not started"));
         log.add(context.from() + " to " + context.to() + " by " + context.event());
     }
 
@@ -96,7 +96,7 @@ class StateMachinesTests {
     @Test
     void transitionRunsItsActions() throws InterruptedException {
         AtomicStateManager<Order, Event> order = managers.start(definition);
-        StateListener<Order> listener = (before, now) -> log.add(before + " is " + now);
+        StateListener<Order> listener = (before, now) -> log.add(before + " became " + now);
         AtomicStateManager.Subscription subscription = order.watch(listener);
         assertThat(order.canFire(Event.PAY)).isTrue();
 
@@ -109,7 +109,7 @@ class StateMachinesTests {
                         paid.status(), paid.from(), paid.to(), paid.version(), paid.cause(), paid.rollbackFailures()));
         assertThat(log)
                 .containsExactly(
-                        "began order", "RESERVED to PAID by PAY", "told", "ended order: COMMITTED", "RESERVED is PAID");
+                        "began order", "RESERVED to PAID by PAY", "notified", "ended order: COMMITTED", "RESERVED became PAID");
         assertThat(order.fireAsync(Event.REMIND).join().status()).isEqualTo(TransitionStatus.NOT_PERMITTED);
         assertThat(order.transitionTo(Order.ISSUED).status()).isEqualTo(TransitionStatus.COMMITTED);
         assertThat(order.transitionToAsync(Order.CANCELLED).join().isDone()).isFalse();

@@ -30,7 +30,7 @@ class TimeAndThreadsTests {
         List<String> log = new ArrayList<>();
         Moment begin = time.now();
         Alarm alarm = new Alarm(time, () -> {
-            log.add("rings");
+            log.add("alarm");
             return Alarm.NEVER;
         });
         alarm.ringNoLaterThan(Alarm.after(begin.nanos(), Duration.ofSeconds(1)));
@@ -45,7 +45,7 @@ class TimeAndThreadsTests {
         Moment end = time.now();
         assertThat(end).isEqualTo(new Moment(end.nanos(), end.micros()));
         assertThat(end.nanosSince(begin)).isEqualTo(Duration.ofSeconds(1).toNanos());
-        assertThat(log).containsExactly("rings");
+        assertThat(log).containsExactly("alarm");
         alarm.close();
         time.close();
     }
@@ -55,8 +55,8 @@ class TimeAndThreadsTests {
         TimeSource clocks = new SystemTimeSource();
         CompletableFuture<String> rung = new CompletableFuture<>();
         try (Scheduler timer = new SystemScheduler(clocks)) {
-            timer.at(clocks.now().nanos(), () -> rung.complete("rung"));
-            assertThat(Callbacks.orTimeout(rung, 1, TimeUnit.MINUTES).get()).isEqualTo("rung");
+            timer.at(clocks.now().nanos(), () -> rung.complete("fired"));
+            assertThat(Callbacks.orTimeout(rung, 1, TimeUnit.MINUTES).get()).isEqualTo("fired");
         }
         assertThat(Callbacks.completeOnTimeout(new CompletableFuture<>(), "late", 1, TimeUnit.MILLISECONDS)
                         .get())

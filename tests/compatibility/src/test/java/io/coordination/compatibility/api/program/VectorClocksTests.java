@@ -25,7 +25,7 @@ class VectorClocksTests {
         assertThat(describe(b.receive("a", second, "two"))).isEqualTo("waits for 1 of a");
         assertThat(b.buffered()).isOne();
         assertThat(describe(b.receive("a", first, "one"))).isEqualTo("one, two");
-        assertThat(describe(b.receive("a", first, "one"))).isEqualTo("known");
+        assertThat(describe(b.receive("a", first, "one"))).isEqualTo("duplicate");
         assertThat(describe(b.receive("c", first, "one"))).isEqualTo("unknown member");
 
         assertThat(b.clock()).isEqualTo(second);
@@ -51,7 +51,7 @@ class VectorClocksTests {
             };
         }
         assertThat(reception).isEqualTo(new Reception.Duplicate<String>());
-        return "known";
+        return "duplicate";
     }
 
     @Test
