@@ -55,8 +55,8 @@ public final class Instances {
     }
 
     /**
-     * Returns a subscriber with an inbox, which receives no messages. Its instance stops without a goodbye, so that
-     * messages are retained for its return.
+     * Returns a subscriber with an inbox, which receives no messages. Its instance stops without leaving the cluster,
+     * so that messages are retained for its return.
      */
     static Subscriber<String> withInbox() {
         Inbox inbox = new Inbox() {

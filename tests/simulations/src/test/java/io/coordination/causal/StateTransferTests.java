@@ -56,7 +56,7 @@ class StateTransferTests {
 
         private void failIfBroken() {
             if (isBroken) {
-                throw new AssertionError("on purpose");
+                throw new AssertionError("simulated failure");
             }
         }
     }

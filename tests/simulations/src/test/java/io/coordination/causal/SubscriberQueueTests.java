@@ -57,7 +57,7 @@ class SubscriberQueueTests {
 
     private void handle(ReceivedMessage<String> message) {
         if (isFailing) {
-            throw new IllegalStateException("not now");
+            throw new IllegalStateException("simulated failure");
         }
     }
 
