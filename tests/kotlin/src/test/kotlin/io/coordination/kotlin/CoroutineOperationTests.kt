@@ -54,7 +54,7 @@ class CoroutineOperationTests {
         suspend fun retry(body: suspend () -> Any): Any = body()
 
         @AtomicOperation(name = "hurry", timeout = "3s", cancelGrace = "80s", rollback = "undo")
-        suspend fun hurry(body: suspend () -> Any): Any = body()
+        suspend fun withShortTimeout(body: suspend () -> Any): Any = body()
 
         suspend fun undo(context: RollbackContext) {
             withContext(Dispatchers.IO) {
@@ -174,7 +174,7 @@ class CoroutineOperationTests {
         val work = SlowCleanUp()
         val caller = async {
             failureOf {
-                shop.hurry {
+                shop.withShortTimeout {
                     try {
                         work.work()
                     } finally {

@@ -207,7 +207,7 @@ final class CausalWalk {
         for (WalkProcess process : running.values()) {
             if (!process.publish()) {
                 throw violation(
-                        process.self + " cannot publish after all was healed: " + process.synchronizer.status());
+                        process.self + " cannot publish after all faults were healed: " + process.synchronizer.status());
             }
         }
         pass(settings.patience().toMillis() * 4 + 30_000);

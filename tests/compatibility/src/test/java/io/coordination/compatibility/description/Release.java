@@ -81,7 +81,7 @@ record Release(String name, List<Fact> facts) {
         return words.replaceFirst(" (\\S+)$", " `$1`");
     }
 
-    private static String capitalized(String describe) {
-        return Character.toUpperCase(describe.charAt(0)) + describe.substring(1);
+    private static String capitalized(String text) {
+        return Character.toUpperCase(text.charAt(0)) + text.substring(1);
     }
 }
