@@ -55,8 +55,8 @@ class MailboxChannelsTests {
         // Packets are lost until the mailbox is listening
         Awaitility.await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
             sendAsReleased.accept(mailbox.address());
-            mailbox.send(List.of(new Mailbox.Packet(mailbox.address(), "today")));
-            assertThat(received).contains("released", "today");
+            mailbox.send(List.of(new Mailbox.Packet(mailbox.address(), "current")));
+            assertThat(received).contains("released", "current");
         });
     }
 }

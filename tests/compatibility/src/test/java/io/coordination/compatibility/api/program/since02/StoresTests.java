@@ -136,7 +136,7 @@ class StoresTests {
         StateObserver observer = new StateObserver() {
             @Override
             public void changed(AtomicStateManager<?, ?> manager, TransitionRecord<?> transition) {
-                log.add("is " + transition.to());
+                log.add("changed to " + transition.to());
             }
         };
         StateDefinition<String, String> orders = StateDefinition.<String, String>named("order")
@@ -158,7 +158,7 @@ class StoresTests {
                                 .fire("pay")
                                 .orThrow())
                         .doesNotThrowAnyException();
-                store.afterTransaction(stays -> log.add("stays " + stays));
+                store.afterTransaction(stays -> log.add("committed " + stays));
                 assertThat(store.isInTransaction()).isTrue();
                 assertThat(store.outsideOfTransactions().isInTransaction()).isFalse();
                 assertThat(log).containsExactly("charge 17");
@@ -166,7 +166,7 @@ class StoresTests {
 
             awaitWithTimeout()
                     .untilAsserted(
-                            () -> assertThat(log).containsExactlyInAnyOrder("charge 17", "is paid", "stays true"));
+                            () -> assertThat(log).containsExactlyInAnyOrder("charge 17", "changed to paid", "committed true"));
         }
     }
 

@@ -133,12 +133,12 @@ class TransactionsTests {
                 spring.of("17", Operation.of("ship", context -> "")).transactions();
 
         transaction.executeWithoutResult(status -> {
-            transactions.join(committed -> log.add("joined " + committed + ", room " + transactions.hasRoom()));
+            transactions.join(committed -> log.add("joined " + committed + ", spare connection " + transactions.hasRoom()));
             transactions.afterCompletion(committed -> log.add("completed " + committed));
             transactions.leaveEnded().run();
         });
 
-        assertThat(log).containsExactlyInAnyOrder("joined true, room true", "completed true");
+        assertThat(log).containsExactlyInAnyOrder("joined true, spare connection true", "completed true");
         assertThat(Transactions.NONE.join(committed -> {})).isNull();
     }
 
