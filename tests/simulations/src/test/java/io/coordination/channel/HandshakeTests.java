@@ -48,7 +48,7 @@ class HandshakeTests {
     @Test
     void dialerRejectsAcceptorWithWrongSecret() {
         End dialer = dialer("a", SHARED_SECRET);
-        End acceptor = acceptor("b", "the secret of somebody else");
+        End acceptor = acceptor("b", "a different secret for tests");
 
         acceptor.receive(dialer.outgoing());
         dialer.receive(acceptor.outgoing());

@@ -88,7 +88,7 @@ class DiscoveryTests {
     void twoDozenInstancesLinkWithFewStatements() {
         cluster.isPolled = true;
         for (int i = 0; i < 24; i++) {
-            cluster.start("copy-" + i);
+            cluster.start("instance-" + i);
         }
         cluster.advance(10_000);
         assertThat(cluster.running)
@@ -161,7 +161,7 @@ class DiscoveryTests {
     void instanceBeyondLimitDoesNotJoin() {
         Roster roster = new Roster(new ProcessId("last", 1));
         List<Registry.Entry> entries = IntStream.range(0, Roster.MAX_INSTANCES)
-                .mapToObj(i -> new Registry.Entry(new ProcessId("copy-" + i, 1), "of " + i, i, 1_000))
+                .mapToObj(i -> new Registry.Entry(new ProcessId("instance-" + i, 1), "of " + i, i, 1_000))
                 .toList();
         roster.update(entries, "own");
         assertThat(roster.exclusionReason()).contains("128 instances");
@@ -181,7 +181,7 @@ class DiscoveryTests {
         walk.isPolled = random.nextBoolean();
         walk.packetFilter = text -> random.nextInt(50) == 0 ? null : text;
         for (int step = 0; step < 100; step++) {
-            step(walk, "copy-" + random.nextInt(5));
+            step(walk, "instance-" + random.nextInt(5));
             walk.advance(random.nextInt(random.nextInt(5) == 0 ? 5_000 : 100));
         }
         walk.storeIsUnavailable = false;

@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Verifies the rules of the threat model between instances in virtual time. */
 class LinkSecurityTests {
-    private static final String SECRET = "only the copies know this";
+    private static final String SECRET = "only the instances know this";
     private static final Destination NEWS = new Destination("news");
 
     private final SimulatedCluster cluster = new SimulatedCluster(1);
@@ -220,8 +220,8 @@ class LinkSecurityTests {
 
     @ParameterizedTest
     @CsvSource({
-        "only the copies know this, false, true",
-        "only the copies know this, true, true",
+        "only the instances know this, false, true",
+        "only the instances know this, true, true",
         "another secret, false, false",
         "another secret, true, false",
         ", false, false",
