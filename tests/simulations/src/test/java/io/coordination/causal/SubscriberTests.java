@@ -128,7 +128,7 @@ class SubscriberTests {
 
     @Test
     void replyFromHandlerIsDeliveredAfterItsCause() {
-        Instance requester = instances.start("asker");
+        Instance requester = instances.start("asks");
         Instance[] responder = new Instance[1];
         responder[0] = instances.start("answers", Subscriber.of("topic", String.class, message -> {
             if (message.payload().equals("3 + 4")) {
