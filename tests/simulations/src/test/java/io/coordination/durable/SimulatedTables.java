@@ -76,8 +76,8 @@ final class SimulatedTables implements KeyTransaction {
 
     void advance(String listener, String node, long position) {
         Stream.of("", node)
-                .forEach(each -> cursors.computeIfPresent(
-                        id(listener, each), (id, old) -> old.at(Math.max(old.position(), position))));
+                .forEach(cursorNode -> cursors.computeIfPresent(
+                        id(listener, cursorNode), (id, old) -> old.at(Math.max(old.position(), position))));
     }
 
     private static String id(String listener, String node) {

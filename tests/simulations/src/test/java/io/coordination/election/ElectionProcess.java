@@ -184,9 +184,9 @@ final class ElectionProcess {
         /** Checks that the winner is the first of the responding candidates in the documented order. */
         private void checkWinner(ElectionResult result) {
             Candidate best = result.candidates().stream()
-                    .min(Comparator.<Candidate>comparingInt(each -> -each.priority())
-                            .thenComparingLong(each -> -each.knowledge())
-                            .thenComparing(each -> each.process().nodeId()))
+                    .min(Comparator.<Candidate>comparingInt(candidate -> -candidate.priority())
+                            .thenComparingLong(candidate -> -candidate.knowledge())
+                            .thenComparing(candidate -> candidate.process().nodeId()))
                     .orElseThrow();
             if (!best.process().equals(result.winner())) {
                 walk.problem(result.winner() + " won instead of " + best);

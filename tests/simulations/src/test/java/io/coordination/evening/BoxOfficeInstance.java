@@ -39,8 +39,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One process of the {@link BoxOfficeSimulation} simulation, with everything an application would have: a voter, locks, operations,
- * states, messages and leader election.
+ * One process of the {@link BoxOfficeSimulation}, with everything an application would have: a voter, locks,
+ * operations, states, messages and leader election.
  */
 final class BoxOfficeInstance {
 

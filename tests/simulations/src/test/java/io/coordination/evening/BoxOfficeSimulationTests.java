@@ -26,7 +26,7 @@ class BoxOfficeSimulationTests {
             evening.run();
             evening.counts.forEach((event, count) -> counts.merge(event, count, Long::sum));
         }
-        System.out.println("evenings: " + seeds + " seeds, " + counts);
+        System.out.println("box office simulations: " + seeds + " seeds, " + counts);
         if (seeds > 1) {
             MIN_COUNTS.forEach((event, minimum) -> assertThat(counts.getOrDefault(event, 0L) * 100 / seeds)
                     .as(event)
