@@ -18,7 +18,7 @@ record SimulatedJournal(JournalWalk walk, SimulatedInstance instance) implements
         private static final long serialVersionUID = 1L;
 
         NoAnswerException() {
-            super("no answer", null, false, false);
+            super("no response", null, false, false);
         }
     }
 
@@ -53,7 +53,7 @@ record SimulatedJournal(JournalWalk walk, SimulatedInstance instance) implements
             leaveUnanswered(() -> {
                 Object unused = traced.get();
             });
-            walk.log(instance, "gets no answer to", name, subject);
+            walk.log(instance, "gets no response to", name, subject);
             instance.proceed();
             throw new NoAnswerException();
         }

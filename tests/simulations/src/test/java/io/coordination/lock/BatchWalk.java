@@ -304,8 +304,8 @@ final class BatchWalk {
                 } else if (effect instanceof Effect.Release release) {
                     submit(StoreCall.release(
                             release.resource(), release.ticket(), once(answer -> released(release, answer))));
-                } else if (effect instanceof Effect.DeliverGrant onGranted) {
-                    onGranted(onGranted.grant());
+                } else if (effect instanceof Effect.DeliverGrant delivery) {
+                    onGranted(delivery.grant());
                 }
             }
         }

@@ -36,7 +36,7 @@ class HeldLeaseTests extends LockScript {
 
     static Stream<Named<Step>> steps() {
         return Stream.of(
-                Named.of("want", (lock, grant, now) -> lock.acquire(OPTIONS, HOLDER, now)),
+                Named.of("acquire", (lock, grant, now) -> lock.acquire(OPTIONS, HOLDER, now)),
                 Named.of("giveUp", (lock, grant, now) -> lock.giveUp(unknownWaiter(grant, now), now)),
                 Named.of(
                         "answered",
@@ -49,9 +49,9 @@ class HeldLeaseTests extends LockScript {
                 Named.of("releaseAnswered", (lock, grant, now) -> lock.releaseAnswered(UNKNOWN_TICKET, RELEASED, now)),
                 Named.of("storeHold", (lock, grant, now) -> lock.storeHold(grant, LEASE, now)),
                 Named.of("released", (lock, grant, now) -> lock.released(grant, now)),
-                Named.of("woken", (lock, grant, now) -> lock.onWakeUp(now)),
+                Named.of("onWakeUp", (lock, grant, now) -> lock.onWakeUp(now)),
                 Named.of("revoke", (lock, grant, now) -> lock.revoke(now)),
-                Named.of("loseIfOver", (lock, grant, now) -> lock.expireIfDue(now)),
+                Named.of("expireIfDue", (lock, grant, now) -> lock.expireIfDue(now)),
                 Named.of("tick", (lock, grant, now) -> lock.tick(now)),
                 Named.of("shutDown", (lock, grant, now) -> lock.shutDown(now)));
     }
