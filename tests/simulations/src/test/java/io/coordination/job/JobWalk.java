@@ -235,8 +235,8 @@ final class JobWalk {
     }
 
     /**
-     * Spaces halts apart. In quick succession, they could hit only the calls of one instance, so that only this
-     * instance would be cut off.
+     * Keeps outages and global pauses apart. In quick succession, they could hit only the calls of one instance, which
+     * would then be the only one cut off.
      */
     private void halt(long until, Runnable fault) {
         if (world.now() > haltedUntil + lease) {

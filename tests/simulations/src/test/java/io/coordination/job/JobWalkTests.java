@@ -41,7 +41,7 @@ class JobWalkTests {
 
         assertThat(counts).doesNotContainKey("ticks that have used up their retries");
         assertOccurred(counts, 10_000, Stream.of("runs"));
-        assertOccurred(counts, 20, Stream.of("KILL_OF_ALL", "OUTAGE", "CLOCK_STEP", "repeats", "caught-up ticks"));
+        assertOccurred(counts, 20, Stream.of("KILL_ALL", "OUTAGE", "CLOCK_STEP", "repeats", "caught-up ticks"));
         assertOccurred(counts, 1, Stream.of("overdue jobs", "jobs that keep failing"));
         assertOccurred(counts, 1, Stream.of(Traps.Point.values()).map(point -> "KILL " + point));
     }
@@ -110,7 +110,7 @@ class JobWalkTests {
     }
 
     @ParameterizedTest(name = "{0}")
-    @MethodSource("io.coordination.job.JobMutations#ofOverdueJobs")
+    @MethodSource("io.coordination.job.JobMutations#overdueMutations")
     void incorrectOverdueReportIsDetected(Mutation mutation) {
         Object unused = RARE_REFRESH.run(() -> {
             mutation.assertDetectedWithin(50, seed -> run(Scenario.tenDays(), seed));
