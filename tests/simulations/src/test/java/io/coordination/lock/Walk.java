@@ -355,8 +355,8 @@ final class Walk {
                 renew(renew.request());
             } else if (effect instanceof Effect.Release release) {
                 release(release.ticket());
-            } else if (effect instanceof Effect.DeliverGrant give) {
-                give(give.grant());
+            } else if (effect instanceof Effect.DeliverGrant delivery) {
+                give(delivery.grant());
             } else if (effect instanceof Effect.Refuse refuse) {
                 settle(refuse.waiter(), "refused " + refuse.refusal().reason());
                 count("refusals");

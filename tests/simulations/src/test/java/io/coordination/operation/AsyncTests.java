@@ -25,7 +25,7 @@ class AsyncTests {
 
     @AfterEach
     void close() {
-        stage.complete("at last");
+        stage.complete("cleanup");
         ops.close();
     }
 

@@ -70,7 +70,7 @@ class CallbackTests {
         CompletableFuture<Boolean> firstCallback = first.result()
                 .exceptionally(cancelled ->
                         secondCallback.join() || second.settled().join().outcome() != OperationOutcome.SKIPPED);
-        first.cancel("changed my mind");
+        first.cancel("no longer needed");
         assertThat(get(firstCallback)).isFalse();
     }
 

@@ -28,7 +28,7 @@ class CancellationTests {
     private void assertNeverStarted(OperationHandle<?> handle) throws Exception {
         assertThatThrownBy(handle::await)
                 .isInstanceOf(OperationCancelledException.class)
-                .hasMessageContaining("changed my mind");
+                .hasMessageContaining("no longer needed");
         OperationReport report = report(handle);
         assertThat(report.outcome()).isEqualTo(OperationOutcome.CANCELLED);
         assertThat(report.body()).isEqualTo(BodyOutcome.NOT_STARTED);
@@ -42,8 +42,8 @@ class CancellationTests {
         OperationHandle<?> queued =
                 ops.executor.submit(ops.logging("queued").withRollback(undo -> ops.log.add("undone")));
         OperationHandle<?> waiting = ops.executor.submit(ops.logging("waiting").dependsOn("occupies"));
-        assertThat(queued.cancel("changed my mind")).isTrue();
-        assertThat(waiting.cancel("changed my mind")).isTrue();
+        assertThat(queued.cancel("no longer needed")).isTrue();
+        assertThat(waiting.cancel("no longer needed")).isTrue();
         assertNeverStarted(queued);
         assertNeverStarted(waiting);
         assertThat(queued.cancel("again")).isFalse();
@@ -58,7 +58,7 @@ class CancellationTests {
         OperationHandle<String> handle =
                 ops.submitAndAwaitEntry(Operation.of("running", context -> ops.blockUntilReleased())
                         .withRollback(undo -> ops.log.add("undone " + undo.reason() + " " + undo.result())));
-        assertThat(handle.cancel("changed my mind")).isTrue();
+        assertThat(handle.cancel("no longer needed")).isTrue();
         assertThat(handle.cancel("again")).isFalse();
         assertThatThrownBy(handle::await).isInstanceOf(OperationCancelledException.class);
         assertThat(handle.state()).isEqualTo(OperationState.RUNNING);
@@ -112,7 +112,7 @@ class CancellationTests {
                 })
                 .withOptions(options -> options.withInterrupt(false))
                 .withRollback(undo -> ops.log.add("undone " + undo.result())));
-        handle.cancel("changed my mind");
+        handle.cancel("no longer needed");
         report(handle);
         assertThat(ops.log).containsExactly("undone true false OperationCancelledException");
     }
@@ -131,7 +131,7 @@ class CancellationTests {
                     return result;
                 })
                 .withRollback(undo -> ops.log.add("elsewhere " + (action.get() != Thread.currentThread()))));
-        handle.cancel("changed my mind");
+        handle.cancel("no longer needed");
         assertThat(action.get(30, TimeUnit.SECONDS)).isNotSameAs(Thread.currentThread());
         ops.release();
         report(handle);
@@ -180,7 +180,7 @@ class CancellationTests {
         OperationHandle<?> critical =
                 ops.executor.submit(ops.logging("critical").withPriority(Priority.CRITICAL));
         ops.executor.submit(ops.logging("waiting").dependsOn("occupies"));
-        assertThat(ops.executor.cancelQueued("changed my mind")).isEqualTo(2);
+        assertThat(ops.executor.cancelQueued("no longer needed")).isEqualTo(2);
         assertNeverStarted(critical);
         ops.release();
         assertThat(running.await()).isEqualTo("done");
@@ -242,7 +242,7 @@ class CancellationTests {
         while (ops.time.scheduled() == 0) {
             Thread.onSpinWait();
         }
-        handle.cancel("changed my mind");
+        handle.cancel("no longer needed");
         report(handle);
         assertThat(ops.log).containsExactly("attempt 1", "undone CANCELLED 1");
     }

@@ -84,7 +84,7 @@ class DependencyTests {
                 .isInstanceOfSatisfying(
                         DependencyFailedException.class,
                         skipped -> assertThat(skipped).hasMessageContaining("TIMED_OUT"));
-        assertThatThrownBy(ops.executor.submit(ops.logging("given later").dependsOn("stubborn"))::await)
+        assertThatThrownBy(ops.executor.submit(ops.logging("submitted later").dependsOn("stubborn"))::await)
                 .isInstanceOf(DependencyFailedException.class);
         assertThat(onEnd.state()).isEqualTo(OperationState.WAITING);
         assertThat(stubborn.settled()).isNotDone();

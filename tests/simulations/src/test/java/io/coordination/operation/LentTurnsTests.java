@@ -29,7 +29,7 @@ class LentTurnsTests {
 
     @AfterEach
     void close() {
-        stage.complete("at last");
+        stage.complete("cleanup");
         executor.close();
     }
 
@@ -120,7 +120,7 @@ class LentTurnsTests {
             return "left";
         }));
         started.await();
-        outer.cancel("changed my mind");
+        outer.cancel("no longer needed");
         assertThat(interruption.get(30, TimeUnit.SECONDS)).isEqualTo("interrupted");
         stage.complete("done");
         outer.settled().get();
