@@ -50,7 +50,7 @@ class MinimumHoldMutationTests {
                         "a failed write is not retried",
                         Mutant.of(StoredHold.class, "/ 12", "* 12"),
                         MinimumHoldTests::failedWriteIsReportedAndRetried,
-                        "repeated"),
+                        "retried"),
                 mutation(
                         "closing does not wait for the hold",
                         Mutant.of(MinimumHolds.class, "hold.requestedUntil() == 0", "true"),
@@ -70,9 +70,9 @@ class MinimumHoldMutationTests {
                         "a longer hold is not written",
                         Mutant.of(StoredHold.class, "end != until", "until == 0"),
                         MinimumHoldTests::holdForExtendsStoredHold,
-                        "lengthened"),
+                        "extended"),
                 mutation(
-                        "a lengthened lease is handed over",
+                        "an extended lease is handed over",
                         Mutant.of(Grant.class, "storedHold.requestedUntil() == 0", "true"),
                         MinimumHoldTests::shortenedHoldIsNotInheritedByNextHolder,
                         "not inherited"),
@@ -105,7 +105,7 @@ class MinimumHoldMutationTests {
                         "a suspended machine extends its hold",
                         Mutant.of(StoredHold.class, "now.nanosSince(since)", "now.nanos() - since.nanos()"),
                         MinimumHoldTests::wallClockJumpDoesNotEndHold,
-                        "the store is asked"),
+                        "the store is queried"),
                 mutation(
                         "the store is assumed never to shorten a lease",
                         Mutant.of(StoredHold.class, "confirmedUntil = 0;", ""),

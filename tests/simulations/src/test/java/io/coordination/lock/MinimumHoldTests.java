@@ -75,7 +75,7 @@ class MinimumHoldTests extends HoldScript {
         time.advance(Duration.ofSeconds(3));
         crash();
 
-        assertThat(isFree()).as("repeated").isFalse();
+        assertThat(isFree()).as("retried").isFalse();
         assertThat(lease.closeAndWait()).isTrue();
     }
 
@@ -135,7 +135,7 @@ class MinimumHoldTests extends HoldScript {
 
         time.advance(HOLD);
 
-        assertThat(isFree()).as("lengthened").isFalse();
+        assertThat(isFree()).as("extended").isFalse();
     }
 
     @Test
@@ -243,7 +243,7 @@ class MinimumHoldTests extends HoldScript {
         time.stepWallClock(HOLD.multipliedBy(2));
 
         assertThat(isFree(local, JOB, ONCE)).as("the store decides").isFalse();
-        assertThat(connection.acquisitions()).as("the store is asked").isEqualTo(2);
+        assertThat(connection.acquisitions()).as("the store is queried").isEqualTo(2);
     }
 
     @Test

@@ -109,7 +109,7 @@ final class PermitWalk {
         count("grants", true);
         count("hand-overs", lease.token().value() % FencingToken.BLOCK != 0);
         FencingToken previous = lastTokens.put(lease.resource(), lease.token());
-        require(previous == null || previous.compareTo(lease.token()) < 0, "the token of a permit does not rise");
+        require(previous == null || previous.compareTo(lease.token()) < 0, "the token of a permit did not increase");
         require(
                 IntStream.range(0, call.options.permits())
                         .anyMatch(number ->
@@ -268,10 +268,10 @@ final class PermitWalk {
         }
 
         private <A> void answer(A answer, Consumer<? super A> reply) {
-            boolean isLate = fails("late answers");
+            boolean isLate = fails("late responses");
             mayHaveRequeued |= isLate;
             later(isLate ? random.nextLong(2 * LEASE.toNanos()) : delay(), () -> reply.accept(answer));
-            if (fails("doubled answers")) {
+            if (fails("duplicate responses")) {
                 mayHaveRequeued = true;
                 later(random.nextLong(LEASE.toNanos()), () -> reply.accept(answer));
             }

@@ -44,7 +44,7 @@ class PermitWalkTests {
     }
 
     static Stream<Mutation> mutations() {
-        String overlap = "two holders.*|.*does not rise";
+        String overlap = "two holders.*|.*did not increase";
         return Stream.of(
                 new Mutation(
                         "a search takes the lease of the permit at which it started",

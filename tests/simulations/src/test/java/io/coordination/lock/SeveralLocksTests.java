@@ -192,11 +192,11 @@ class SeveralLocksTests {
 
     @Test
     void interruptOnLossAppliesToAllResources() {
-        LockSet both = LockSet.of(
+        LockSet lockSet = LockSet.of(
                 List.of(A, B), resource -> resource.equals(A) ? OPTIONS.withOnLost(OnLost.INTERRUPT) : OPTIONS);
 
         assertThatExceptionOfType(LeaseLostException.class)
-                .isThrownBy(() -> locks.runAll(both, lease -> {
+                .isThrownBy(() -> locks.runAll(lockSet, lease -> {
                     locks.revoke(B);
                     assertThat(Thread.currentThread().isInterrupted()).isTrue();
                 }));
