@@ -34,9 +34,9 @@ class NestedInRollbackTests {
         return Operation.of("outer", context -> ops.waitForInterrupt())
                 .withTimeout(SECOND)
                 .withOptions(options -> options.withRollbackAttempts(1))
-                .withRollback(undo -> ops.executor.execute(Operation.of("undoes", context -> {
-                    ops.log.add("undoes, cancelled " + context.isCancelled());
-                    return context.execute(ops.logging("undoes more"));
+                .withRollback(undo -> ops.executor.execute(Operation.of("cleanup", context -> {
+                    ops.log.add("cleanup, cancelled " + context.isCancelled());
+                    return context.execute(ops.logging("nested cleanup"));
                 })));
     }
 
@@ -46,15 +46,15 @@ class NestedInRollbackTests {
         ops.time.advance(SECOND);
         assertThatThrownBy(outer::await).isInstanceOf(OperationTimeoutException.class);
         assertThat(report(outer).rollbackFailed()).isFalse();
-        assertThat(ops.log).containsExactly("undoes, cancelled false", "undoes more");
+        assertThat(ops.log).containsExactly("cleanup, cancelled false", "nested cleanup");
     }
 
     @Test
     void nestedOperationsRunAfterCancellation() throws Exception {
         OperationHandle<String> outer = ops.submitAndAwaitEntry(withNestedRollback());
-        outer.cancel("changed my mind");
+        outer.cancel("no longer needed");
         assertThat(report(outer).rollbackFailed()).isFalse();
-        assertThat(ops.log).containsExactly("undoes, cancelled false", "undoes more");
+        assertThat(ops.log).containsExactly("cleanup, cancelled false", "nested cleanup");
     }
 
     @Test
@@ -63,7 +63,7 @@ class NestedInRollbackTests {
         OperationHandle<String> outer = ops.submitAndAwaitEntry(Operation.<String>of("outer", context -> {
                     context.execute(ops.logging("step")
                             .withOptions(options -> options.withRollbackAttempts(1))
-                            .withRollback(undo -> ops.executor.execute(Operation.of("undoes", inside -> {
+                            .withRollback(undo -> ops.executor.execute(Operation.of("cleanup", inside -> {
                                 String result = ops.blockUntilReleased();
                                 wasCancelled.set(inside.isCancelled());
                                 return result;
@@ -71,7 +71,7 @@ class NestedInRollbackTests {
                     throw new IllegalStateException("first attempt");
                 })
                 .withOptions(options -> options.withRetries(1, Duration.ZERO)));
-        assertThat(outer.cancel("changed my mind")).isTrue();
+        assertThat(outer.cancel("no longer needed")).isTrue();
         assertThatThrownBy(outer::await).isInstanceOf(OperationCancelledException.class);
         ops.release();
         assertThat(report(outer).rollbackFailed()).isFalse();

@@ -69,7 +69,7 @@ class NestingTests {
     void nestedTimeoutIsLimitedByOuterTimeout() throws Exception {
         OperationHandle<String> outer = ops.submitAndAwaitEntry(Operation.<String>of("outer", context -> {
                     context.execute(Operation.of("nested", nested -> {
-                                ops.log.add("left " + nested.remaining().orElseThrow());
+                                ops.log.add("remaining " + nested.remaining().orElseThrow());
                                 return ops.waitForInterrupt();
                             })
                             .withTimeout(Duration.ofDays(1)));
@@ -79,7 +79,7 @@ class NestingTests {
         ops.time.advance(SECOND);
         assertThatThrownBy(outer::await).isInstanceOf(OperationTimeoutException.class);
         assertThat(report(outer).body()).isEqualTo(BodyOutcome.FAILED);
-        assertThat(ops.log).containsExactly("left PT1S");
+        assertThat(ops.log).containsExactly("remaining PT1S");
     }
 
     @Test

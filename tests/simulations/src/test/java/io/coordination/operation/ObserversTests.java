@@ -100,7 +100,7 @@ class ObserversTests {
                 ops.executor.submit(ops.logging("queued").withPriority(Priority.HIGH));
         OperationHandle<Boolean> cancelled = ops.executor.submit(ops.logging("cancelled"));
         cancelled.cancel("not wanted");
-        assertThatThrownBy(() -> ops.executor.submit(ops.logging("refused").dependsOn("nobody")))
+        assertThatThrownBy(() -> ops.executor.submit(ops.logging("refused").dependsOn("unknown")))
                 .isInstanceOf(OperationRejectedException.class);
         ops.time.advance(Duration.ofSeconds(10));
         ops.release();
@@ -240,14 +240,14 @@ class ObserversTests {
     void stallIsReportedDespiteUnusableFreeSlots() throws Exception {
         ops = new OperationsUnderTest(
                 new OperationExecutorBuilder().concurrency(3).observer(new RecordingObserver()));
-        ops.submitAndAwaitEntry(Operation.of("holds", context -> ops.blockUntilReleased())
+        ops.submitAndAwaitEntry(Operation.of("holder", context -> ops.blockUntilReleased())
                 .withKey("k")
                 .withTimeout(null));
-        ops.executor.submit(ops.logging("wants").withKey("k"));
+        ops.executor.submit(ops.logging("waiter").withKey("k"));
         ops.time.advance(Duration.ofSeconds(59));
-        assertThat(events).containsExactly("started holds MEDIUM PT0S");
+        assertThat(events).containsExactly("started holder MEDIUM PT0S");
         ops.time.advance(Duration.ofMinutes(10));
-        assertThat(events).containsExactly("started holds MEDIUM PT0S", "stalled PT1M 1");
+        assertThat(events).containsExactly("started holder MEDIUM PT0S", "stalled PT1M 1");
     }
 
     @Test

@@ -180,7 +180,7 @@ class OperationLeaseTests {
 
     @Test
     void leaseReleasedByBodyIsReplacedForRollback() throws Exception {
-        OperationHandle<String> handle = ops.executor.submit(Operation.<String>of("gives back", context -> {
+        OperationHandle<String> handle = ops.executor.submit(Operation.<String>of("releases its lease", context -> {
                     context.lease().orElseThrow().close();
                     throw new IllegalStateException("broken");
                 })

@@ -62,13 +62,13 @@ class OperationsInTransactionTests {
     void keyIsHeldUntilTransactionEnds() throws Exception {
         List<OperationHandle<Boolean>> others = new ArrayList<>();
         transaction.commit(() -> {
-            ops.executor.execute(ops.logging("mine").withKey("account"));
+            ops.executor.execute(ops.logging("first").withKey("account"));
             others.add(ops.executor.submit(ops.logging("other").withKey("account")));
-            ops.executor.submit(ops.logging("of another key").withKey("else")).await();
+            ops.executor.submit(ops.logging("different key").withKey("else")).await();
             ops.log.add("rest");
         });
         others.get(0).await();
-        assertThat(ops.log).containsExactly("mine", "of another key", "rest", "other");
+        assertThat(ops.log).containsExactly("first", "different key", "rest", "other");
         assertThat(ops.executor.counts().running()).isZero();
     }
 
@@ -88,9 +88,9 @@ class OperationsInTransactionTests {
                     .withKey("b"));
             ops.executor.execute(ops.logging("last").withKey("b").dependsOn("2"));
             transaction.commit(
-                    () -> ops.executor.execute(ops.logging("in a new one").withKey("a")));
+                    () -> ops.executor.execute(ops.logging("in a new transaction").withKey("a")));
         });
-        assertThat(ops.log).containsExactly("first", "first", "second", "nested", "last", "in a new one");
+        assertThat(ops.log).containsExactly("first", "first", "second", "nested", "last", "in a new transaction");
         assertThat(ops.executor.operations()).isEmpty();
     }
 
@@ -123,13 +123,13 @@ class OperationsInTransactionTests {
         List<OperationHandle<Boolean>> handles = new ArrayList<>();
         transaction.rollBack(() -> {
             handles.add(ops.executor.start(charge("a")));
-            transaction.commit(() -> ops.executor.execute(charge("of its own")));
+            transaction.commit(() -> ops.executor.execute(charge("separate")));
             ops.executor.execute(Operation.of("outer", context -> context.execute(charge("b"))));
         });
         assertThat(ops.log)
                 .containsExactly(
                         "charge a",
-                        "charge of its own",
+                        "charge separate",
                         "charge b",
                         "refund b, OUTER_FAILED",
                         "refund a, OUTER_FAILED");
@@ -202,14 +202,14 @@ class OperationsInTransactionTests {
     @Test
     void awaitedOperationCanUseTransactionsKey() throws Exception {
         transaction.commit(() -> {
-            ops.executor.execute(ops.logging("mine").withKey("account"));
+            ops.executor.execute(ops.logging("first").withKey("account"));
             OperationHandle<Boolean> other =
                     ops.executor.submit(ops.logging("other").withKey("account"));
             other.await();
             assertThatExceptionOfType(OperationDeadlockException.class)
                     .isThrownBy(() -> other.settled().join());
         });
-        assertThat(ops.log).containsExactly("mine", "other");
+        assertThat(ops.log).containsExactly("first", "other");
         assertThat(ops.executor.operations()).isEmpty();
     }
 

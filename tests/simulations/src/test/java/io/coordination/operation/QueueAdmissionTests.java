@@ -79,7 +79,7 @@ class QueueAdmissionTests {
                         .await())
                 .isTrue();
         assertThat(queued.state()).isEqualTo(OperationState.QUEUED);
-        assertRefused(named("no room"), Reason.QUEUE_FULL);
+        assertRefused(named("no capacity"), Reason.QUEUE_FULL);
     }
 
     @Test
@@ -231,10 +231,10 @@ class QueueAdmissionTests {
                 .isInstanceOf(OperationRejectedException.class);
         assertThat(executor.counts().remaining()).isEqualTo(3);
         assertThatThrownBy(() -> executor.submitAll(
-                        List.of(named("a").withId("a"), named("b").dependsOn("nobody"))))
+                        List.of(named("a").withId("a"), named("b").dependsOn("unknown"))))
                 .isInstanceOfSatisfying(OperationRejectedException.class, refused -> {
                     assertThat(refused.reason()).isEqualTo(Reason.UNKNOWN_DEPENDENCY);
-                    assertThat(refused.path()).last().isEqualTo("nobody");
+                    assertThat(refused.path()).last().isEqualTo("unknown");
                 });
         assertThat(executor.find("a")).isEmpty();
         assertThat(executor.submitAll(List.of(

@@ -72,7 +72,7 @@ class QueueTests {
                 Operation.of(
                                 "waited",
                                 context -> ops.log.add(
-                                        "left " + context.remaining().orElseThrow()))
+                                        "remaining " + context.remaining().orElseThrow()))
                         .dependsOn("before")
                         .withTimeout(SECOND),
                 outcome);
@@ -82,7 +82,7 @@ class QueueTests {
                 .isInstanceOfSatisfying(
                         OperationHandle.class,
                         handle -> assertThat(handle.result().join()).isEqualTo(true));
-        assertThat(ops.log).containsExactly("before", "left PT1S");
+        assertThat(ops.log).containsExactly("before", "remaining PT1S");
     }
 
     @Test

@@ -57,8 +57,8 @@ class ResultFutureTests {
     @Test
     void timeoutMethodsApplyToACopy() throws Exception {
         OperationHandle<String> handle = ops.occupy();
-        CompletableFuture<String> withFallback = handle.result().completeOnTimeout("given up", 1, TimeUnit.NANOSECONDS);
-        assertThat(withFallback.get(30, TimeUnit.SECONDS)).isEqualTo("given up");
+        CompletableFuture<String> withFallback = handle.result().completeOnTimeout("fallback", 1, TimeUnit.NANOSECONDS);
+        assertThat(withFallback.get(30, TimeUnit.SECONDS)).isEqualTo("fallback");
         CompletableFuture<String> late = handle.result().orTimeout(1, TimeUnit.NANOSECONDS);
         assertThatThrownBy(() -> late.get(30, TimeUnit.SECONDS)).hasCauseInstanceOf(TimeoutException.class);
         CompletableFuture<String> inTime = handle.result().orTimeout(30, TimeUnit.SECONDS);
