@@ -90,7 +90,7 @@ final class PeerWalkSetting {
 
     /** Sets by how much the wall clocks actually exceed that difference. */
     PeerWalkSetting withStrayTicks(int ticks) {
-        return derive("withStrayTicks(" + ticks + ")", copy -> copy.strayTicks = ticks);
+        return derive("withExcessSkewTicks(" + ticks + ")", copy -> copy.strayTicks = ticks);
     }
 
     PeerWalkSetting with(Feature feature) {
