@@ -61,7 +61,7 @@ class AtomicStateManagerTests {
                 .initial("a")
                 .transition("a", "b", transition -> go.apply(transition.on("go")))
                 .transition("b", "a", transition -> transition.on("back"))
-                .internal("b", transition -> transition.on("look").then("look", context -> log.add("looks")))
+                .internal("b", transition -> transition.on("inspect").then("inspect", context -> log.add("inspected")))
                 .build());
         Object unused = machine.watch((before, now) -> log.add(before + " > " + now + ", " + machine.version()));
         return machine;
@@ -88,10 +88,10 @@ class AtomicStateManagerTests {
         assertThat(result).isEqualTo(new TransitionResult<>(TransitionStatus.COMMITTED, "a", "b", 1, null, List.of()));
         assertThat(seen).containsExactly("a b");
         assertThat(log).containsExactly("a > b, 1");
-        assertThat(self.get(0).fire("look").status()).isEqualTo(TransitionStatus.INTERNAL);
+        assertThat(self.get(0).fire("inspect").status()).isEqualTo(TransitionStatus.INTERNAL);
         assertThat(self.get(0).transitionTo("b").status()).isEqualTo(TransitionStatus.NOT_PERMITTED);
         assertThat(self.get(0).fire("back").version()).isEqualTo(2);
-        assertThat(log).containsExactly("a > b, 1", "looks", "b > a, 2");
+        assertThat(log).containsExactly("a > b, 1", "inspected", "b > a, 2");
     }
 
     @Test
@@ -128,7 +128,7 @@ class AtomicStateManagerTests {
         }));
         List<AtomicStateManager<String, String>> mutating = new ArrayList<>();
         mutating.add(start(
-                go -> go.when("acts", context -> mutating.get(0).fire("go").isDone())));
+                go -> go.when("mutating", context -> mutating.get(0).fire("go").isDone())));
 
         assertThat(rejecting.fire("go").status()).isEqualTo(TransitionStatus.GUARD_REJECTED);
         assertThat(rejecting.canFire("go")).isFalse();
@@ -183,7 +183,7 @@ class AtomicStateManagerTests {
         CountDownLatch release = new CountDownLatch(1);
         AtomicStateManager<String, String> machine = start(go -> go.within(SECOND)
                 .then(
-                        "stay",
+                        "block",
                         context -> {
                             entered.countDown();
                             while (true) {
@@ -216,7 +216,7 @@ class AtomicStateManagerTests {
     void requestIsRejectedWhenTooManyAreWaiting() throws Exception {
         CountDownLatch entered = new CountDownLatch(1);
         CountDownLatch release = new CountDownLatch(1);
-        AtomicStateManager<String, String> machine = start(go -> go.then("stay", context -> {
+        AtomicStateManager<String, String> machine = start(go -> go.then("block", context -> {
             entered.countDown();
             release.await();
         }));
@@ -244,7 +244,7 @@ class AtomicStateManagerTests {
     void waitingRequestIsRejectedOnClose() throws Exception {
         CountDownLatch entered = new CountDownLatch(1);
         CountDownLatch release = new CountDownLatch(1);
-        AtomicStateManager<String, String> machine = start(go -> go.then("stay", context -> {
+        AtomicStateManager<String, String> machine = start(go -> go.then("block", context -> {
             entered.countDown();
             release.await();
         }));

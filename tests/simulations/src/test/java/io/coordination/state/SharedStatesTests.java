@@ -88,14 +88,14 @@ class SharedStatesTests {
                         "odd",
                         transition -> transition
                                 .on("count")
-                                .then("look", context -> log.add(context.from()))
+                                .then("record", context -> log.add(context.from()))
                                 .repeatable())
                 .transition(
                         "odd",
                         "even",
                         transition -> transition
                                 .on("count")
-                                .then("look", context -> log.add(context.from()))
+                                .then("record", context -> log.add(context.from()))
                                 .repeatable())
                 .build();
         AtomicStateManager<String, String> first = instanceA.of(counter, "1");
@@ -203,7 +203,7 @@ class SharedStatesTests {
     @Test
     void guardsActionsAndRollbacksReceiveTheKey() throws Exception {
         StateDefinition<String, String> order = order(transition -> transition
-                .when("asked", context -> log.add("may " + context.key()))
+                .when("allowed", context -> log.add("guard " + context.key()))
                 .then(
                         "charge",
                         context -> log.add("charge " + context.key()),
@@ -217,7 +217,7 @@ class SharedStatesTests {
 
         assertThat(log)
                 .containsExactly(
-                        "may 17", "charge 17", "refund 17", "may order 18", "charge order 18", "refund order 18");
+                        "guard 17", "charge 17", "refund 17", "guard order 18", "charge order 18", "refund order 18");
     }
 
     @Test

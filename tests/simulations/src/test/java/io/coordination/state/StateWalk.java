@@ -65,11 +65,11 @@ final class StateWalk {
         for (int state = 0; state < states; state++) {
             for (int event = 0; event < EVENTS; event++) {
                 int to = event == 0 ? (state + 1) % states : random.nextInt(states);
-                int item = event;
+                int trigger = event;
                 if (random.nextInt(8) == 0 && event > 0) {
-                    builder.internal(state, transition -> configure(transition.on(item)));
+                    builder.internal(state, transition -> configure(transition.on(trigger)));
                 } else {
-                    builder.transition(state, to, transition -> configure(transition.on(item)));
+                    builder.transition(state, to, transition -> configure(transition.on(trigger)));
                 }
             }
         }

@@ -110,7 +110,7 @@ class PeerAvailabilityTests {
                                 .isEqualTo(LockNotAcquiredException.Reason.STORE_UNAVAILABLE))
                 .hasMessageContaining("1 of 3 voters answered")
                 .hasMessageContaining("2 are needed")
-                .hasMessageContaining("Silent: [voter-2, voter-3]");
+                .hasMessageContaining("No response from: [voter-2, voter-3]");
         cluster.advance(LEASE.toNanos() * 2);
         assertThat(cluster.process(worker(1)).locks.locks()).isEmpty();
     }
