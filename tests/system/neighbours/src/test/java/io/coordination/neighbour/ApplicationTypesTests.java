@@ -54,7 +54,7 @@ class ApplicationTypesTests {
             String thread = cluster.app
                     .getBean(AtomicOperationExecutor.class)
                     .submit(Operation.of(
-                            "look", context -> Thread.currentThread().toString()))
+                            "current-thread", context -> Thread.currentThread().toString()))
                     .result()
                     .get();
             // Spring Boot ignores the setting before Java 21

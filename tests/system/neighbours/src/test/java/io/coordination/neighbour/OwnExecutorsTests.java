@@ -45,7 +45,7 @@ class OwnExecutorsTests {
         try (Cluster cluster = new Cluster(OwnExecutor.class, WebApplicationType.SERVLET)) {
             cluster.assertLocksAreExclusive();
 
-            assertThat(namesOf(cluster.app, Executor.class)).containsExactly("own");
+            assertThat(namesOf(cluster.app, Executor.class)).containsExactly("customExecutor");
         }
     }
 
@@ -73,8 +73,8 @@ class OwnExecutorsTests {
     static class OwnExecutor {
 
         @Bean
-        Executor own() {
-            return new SimpleAsyncTaskExecutor("own-");
+        Executor customExecutor() {
+            return new SimpleAsyncTaskExecutor("custom-");
         }
     }
 }
