@@ -13,7 +13,7 @@ final class TurnMutations {
         return Stream.of(
                 new Mutation(
                         "the concurrency limit is exceeded by one",
-                        "more run than there are slots.*|the slot for critical.*",
+                        "more operations are running than there are slots.*|the slot for critical.*",
                         Mutant.of(Turns.class, "slots < rules.concurrency()", "$0 + 1")
                                 .and(Turns.class, "nonCriticalSlots < rules.nonCriticalSlots()", "$0 + 1")),
                 new Mutation(
@@ -22,11 +22,11 @@ final class TurnMutations {
                         Mutant.of(Turns.class, "nonCriticalSlots < rules.nonCriticalSlots()", "true")),
                 new Mutation(
                         "the queue capacity is exceeded by one",
-                        "more wait than there are places.*|a place for critical.*",
+                        "the queue capacity is exceeded.*|queue capacity reserved for critical.*",
                         Mutant.of(QueueCapacity.class, "occupied < limit", "occupied <= limit")),
                 new Mutation(
                         "no queue capacity is reserved for critical operations",
-                        "a place for critical.*",
+                        "queue capacity reserved for critical.*",
                         Mutant.of(QueueCapacity.class, "registry.rules.reservedForCritical()", "0")),
                 new Mutation(
                         "a priority level is worth twice the waiting time",
@@ -34,43 +34,43 @@ final class TurnMutations {
                         Mutant.of(TurnRules.class, ") * agingNanos", "$0 * 2")),
                 new Mutation(
                         "an operation of equal priority is evicted",
-                        ".*came to its end|.*had no less urgent.*|.*was evicted.*",
+                        ".*never finished|.*was evicted.*",
                         Mutant.of(QueueCapacity.class, "victim.priority.compareTo(turn.priority) <= 0", "false")),
                 new Mutation(
                         "a dependency is evicted by its dependent",
-                        ".*was evicted by one that needs it",
+                        ".*was evicted by an operation that depends on it",
                         Mutant.of(QueueCapacity.class, "prerequisitesOf(turns)", "new HashSet<>()")),
                 new Mutation(
                         "only one free slot is granted per step",
-                        "a slot is free.*|.*never came to its end",
+                        "a slot is free.*|.*never finished",
                         Mutant.of(Lifecycle.class, "begin(next, Alarm.NEVER, now, out);", "$0 break;")),
                 new Mutation(
                         "a key is not released",
-                        "k. is left taken.*|.*never came to its end",
+                        "k. is still held.*|.*never finished",
                         Mutant.of(Turns.class, "releaseKeys(turn);", "")),
                 new Mutation(
                         "a slot is not released",
-                        "a slot is free.*|.*never came to its end|a slot is left.*",
+                        "a slot is free.*|.*never finished|a slot was not released",
                         Mutant.of(Turns.class, "if (turn.hasSlot)", "if (false)")),
                 new Mutation(
                         "the slot is released as soon as the caller is notified",
-                        "more run than there are slots|the slot for critical.*",
+                        "more operations are running than there are slots|the slot for critical.*",
                         Mutant.of(Turns.class, "dependents.failed(turn, ending);", "$0 releaseSlot(turn);")),
                 new Mutation(
                         "the key is released as soon as the caller is notified",
-                        "two at a time have the key.*",
+                        "two operations hold the key.*",
                         Mutant.of(Turns.class, "dependents.failed(turn, ending);", "$0 releaseKeys(turn);")),
                 new Mutation(
                         "the key is released while the caller's transaction is open",
-                        "two at a time have the key.*",
+                        "two operations hold the key.*",
                         Mutant.of(Turns.class, "turn.awaitsTransaction = true;", "$0 releaseKeys(turn);")),
                 new Mutation(
                         "a nested operation takes a key that another turn holds",
-                        "two at a time have the key.*",
+                        "two operations hold the key.*",
                         Mutant.of(Turns.class, "new Wait.OnKey(key)", "null")),
                 new Mutation(
                         "nested operations use the outermost operation's key concurrently",
-                        "two at a time have the key.*",
+                        "two operations hold the key.*",
                         Mutant.of(Turns.class, "outer.findConcurrentWithKey(key)", "null")),
                 new Mutation(
                         "unknown dependencies and cycles are accepted",
@@ -78,7 +78,7 @@ final class TurnMutations {
                         Mutant.of(Turns.class, "String id = dependency.id();", "$0 if (true) return null;")),
                 new Mutation(
                         "dependents are skipped even if they do not require success",
-                        ".*needs nobody's success",
+                        ".*does not require any dependency to succeed",
                         Mutant.of(
                                 Dependents.class,
                                 "kept.removeIf(",
@@ -101,11 +101,11 @@ final class TurnMutations {
                                 Turns.class, "turn.leave(); if (isAdopted(turn, ending))", "turn.leave(); if (false)")),
                 new Mutation(
                         "an operation waits for itself",
-                        ".*never came to its end",
+                        ".*never finished",
                         Mutant.of(WaitGraph.class, "new Unblocking.Deadlock(path())", "new Unblocking.Await()")),
                 new Mutation(
                         "no turn is lent",
-                        ".*never came to its end",
+                        ".*never finished",
                         Mutant.of(WaitGraph.class, "new Unblocking.Lend(lendTo)", "new Unblocking.Await()")),
                 new Mutation(
                         "nested operations are undone in forward order",
@@ -123,14 +123,14 @@ final class TurnMutations {
                                 "$0 && false")),
                 new Mutation(
                         "a late success replaces the reported outcome",
-                        ".*was told .*, then .*",
+                        ".*was reported as .*, then .*",
                         Mutant.of(
                                 OperationRun.class,
                                 "return outcome;",
                                 "return body == BodyOutcome.SUCCEEDED ? OperationOutcome.SUCCEEDED : outcome;")),
                 new Mutation(
                         "the body is retried after the caller was notified",
-                        "a body begins after its caller was told.*",
+                        "a body begins after its caller was notified.*",
                         Mutant.of(
                                 OperationRun.class,
                                 "Throwable thrown = bodyFailure;",
@@ -164,7 +164,7 @@ final class TurnMutations {
                         Mutant.of(OperationRun.class, "lateFailure = cause;", "")),
                 new Mutation(
                         "the caller is notified more than once",
-                        ".*was told twice",
+                        ".*was notified twice",
                         Mutant.of(OperationRun.class, "first = !isCallerNotified", "first = true")),
                 new Mutation(
                         "a rollback starts while the body is still running",

@@ -315,8 +315,8 @@ final class TurnWalk implements Effects {
     }
 
     @Override
-    public void notifyCaller(Turn turn, Ending how, @Nullable Object result) {
-        notifyCaller((WalkOperation) turn, how.outcome());
+    public void notifyCaller(Turn turn, Ending ending, @Nullable Object result) {
+        notifyCaller((WalkOperation) turn, ending.outcome());
     }
 
     private void notifyCaller(WalkOperation operation, OperationOutcome outcome) {

@@ -42,7 +42,7 @@ final class WalkInvariants {
                                     || isWithin(other, operation)
                                     || operation.joinedTransaction != null
                                             && operation.joinedTransaction == other.joinedTransaction,
-                            "two at a time have the key %s: %s, %s",
+                            "two operations hold the key %s at the same time: %s, %s",
                             operation.key,
                             other,
                             operation);
@@ -54,10 +54,10 @@ final class WalkInvariants {
                     "a rollback runs while its body is still running: %s",
                     operation);
         }
-        require(slots <= walk.rules.concurrency(), "more run than there are slots");
+        require(slots <= walk.rules.concurrency(), "more operations are running than there are slots");
         require(
                 nonCriticalSlots <= walk.rules.nonCriticalSlots(),
-                "the slot for critical operations was taken by another one");
+                "the slot for critical operations was taken by a non-critical operation");
         for (WalkOperation operation : walk.all) {
             if (operation.state == Turn.State.WAITING
                     && operation.outer == null
@@ -169,7 +169,7 @@ final class WalkInvariants {
                 operation);
         require(
                 operation.notifications == 0 && operation.settled == 0,
-                "a body begins after its caller was told: %s",
+                "a body begins after its caller was notified: %s",
                 operation);
         operation.prerequisites.forEach((dependency, other) -> {
             require(isFinishedFor(operation, other), "%s began before %s had finished", operation, other);
@@ -216,7 +216,7 @@ final class WalkInvariants {
     }
 
     void told(WalkOperation operation) {
-        require(operation.notifications == 1, "%s was told twice", operation);
+        require(operation.notifications == 1, "the caller of %s was notified twice", operation);
         require(!operation.isCommitting, "%s was %s during its commit", operation, operation.outcome);
     }
 
@@ -224,7 +224,7 @@ final class WalkInvariants {
         require(operation.settled == 1, "%s was settled twice", operation);
         require(
                 report.outcome() == operation.outcome,
-                "%s was told %s, then %s",
+                "%s was reported as %s, then %s",
                 operation,
                 operation.outcome,
                 report.outcome());
@@ -245,7 +245,7 @@ final class WalkInvariants {
             checkEvicted(operation, submitted);
         } else if (outcome == OperationOutcome.SKIPPED) {
             boolean hasReason = operation.operation.dependencies().stream().anyMatch(WalkInvariants::needsSuccess);
-            require(hasReason, "%s was skipped although it needs nobody's success", operation);
+            require(hasReason, "%s was skipped although it does not require any dependency to succeed", operation);
         }
     }
 
@@ -257,7 +257,7 @@ final class WalkInvariants {
                 evicted);
         require(
                 submitted.stream().noneMatch(operation -> needs(operation, evicted)),
-                "%s was evicted by one that needs it",
+                "%s was evicted by an operation that depends on it",
                 evicted);
     }
 
@@ -305,7 +305,7 @@ final class WalkInvariants {
      * The number of waiting operations must not exceed the capacity, less the part reserved for critical operations.
      */
     void checkCapacity(List<WalkOperation> batch) {
-        require(walk.turns.registry.unstartedCount() <= walk.rules.capacity(), "more wait than there are places");
+        require(walk.turns.registry.unstartedCount() <= walk.rules.capacity(), "the queue capacity is exceeded");
         boolean hasNonCritical = batch.stream()
                 .anyMatch(operation -> operation.requestedPriority != Priority.CRITICAL
                         && operation.hasNotBegun()
@@ -315,25 +315,25 @@ final class WalkInvariants {
                 .count();
         require(
                 !hasNonCritical || competitors <= walk.rules.capacity() - walk.rules.reservedForCritical(),
-                "a place for critical operations was taken by another one");
+                "queue capacity reserved for critical operations was taken by a non-critical operation");
     }
 
     /** Checks that every operation has finished and that no state is left behind. */
     void checkEnd() {
         for (WalkOperation operation : walk.all) {
-            require(operation.notifications == 1 && operation.settled == 1, "%s never came to its end", operation);
+            require(operation.notifications == 1 && operation.settled == 1, "%s never finished", operation);
         }
         require(walk.turns.registry.unstartedCount() == 0, "queued turns are left over");
-        require(walk.turns.slotsTaken() == 0, "a slot is left taken");
+        require(walk.turns.slotsTaken() == 0, "a slot was not released");
         for (int i = 0; i < 3; i++) {
             require(
                     walk.turns.registry.queue.holder("k" + i) == null,
-                    "k%s is left taken by %s",
+                    "k%s is still held by %s",
                     i,
                     walk.turns.registry.queue.holder("k" + i));
         }
-        require(walk.turns.registry.queue.keys() == 0, "a key is left taken");
-        require(walk.turns.registry.active.isEmpty(), "an id is left in use");
+        require(walk.turns.registry.queue.keys() == 0, "a key was not released");
+        require(walk.turns.registry.active.isEmpty(), "an id is still in use");
         require(
                 walk.turns.registry.ended.size() <= walk.rules.maxRetainedIds(),
                 "more ids are remembered than the limit allows");
