@@ -64,7 +64,7 @@ class PeerReleaseTests {
 
     static Stream<Mutation> mutations() throws ClassNotFoundException {
         Class<?> confirmations = Class.forName("io.coordination.peer.Confirmations");
-        Class<?> replies = Class.forName("io.coordination.peer.Replies");
+        Class<?> replies = Class.forName("io.coordination.peer.PendingReplies");
         return Stream.of(
                 new Mutation(
                         "R11 one confirmation too few",
