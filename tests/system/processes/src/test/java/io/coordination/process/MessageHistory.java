@@ -30,7 +30,7 @@ final class MessageHistory {
     private final List<String> violations = new ArrayList<>();
 
     void add(Run run, Kind kind, String message) {
-        processLogs.computeIfAbsent(run, each -> new ProcessLog()).events.add(new Event(kind, message));
+        processLogs.computeIfAbsent(run, key -> new ProcessLog()).events.add(new Event(kind, message));
     }
 
     void add(Run run, Line line) {

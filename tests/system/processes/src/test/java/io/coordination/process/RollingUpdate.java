@@ -82,9 +82,9 @@ final class RollingUpdate {
         Product released = Product.released(Path.of(arguments[0]));
         List<String> chosen = List.of(arguments).subList(1, arguments.length);
         Product current = Product.today(
-                chosen.stream().filter(each -> each.startsWith("--")).toList());
+                chosen.stream().filter(argument -> argument.startsWith("--")).toList());
         List<String> names =
-                chosen.stream().filter(each -> !each.startsWith("--")).toList();
+                chosen.stream().filter(argument -> !argument.startsWith("--")).toList();
         List<Store> stores = named(Store.values(), names);
         List<LinkType> ways = named(LinkType.values(), names);
         List<String> known = Stream.concat(Stream.of(Store.values()), Stream.of(LinkType.values()))
