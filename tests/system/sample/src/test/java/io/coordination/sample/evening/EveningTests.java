@@ -52,12 +52,13 @@ class EveningTests {
     static void startTheDatabase() throws IOException {
         postgres = EmbeddedPostgres.builder()
                 .setServerConfig("fsync", "off")
-                // Ends the transaction of a paused instance: it would block others that want the seat, or that start
+                // Ends the transaction of a paused instance, which would otherwise block instances that need the same
+                // seat or are starting
                 .setServerConfig("idle_in_transaction_session_timeout", "10s")
                 .start();
         boxes = new Boxes(postgres.getJdbcUrl("postgres", "postgres"));
         jdbc = new JdbcTemplate(postgres.getPostgresDatabase());
-        // PostgreSQL fails one of two processes that create the same table at the same time, even "if not exists"
+        // If two processes create the same table concurrently, PostgreSQL fails one of them, even with "if not exists"
         new ResourceDatabasePopulator(new ClassPathResource("schema.sql")).execute(postgres.getPostgresDatabase());
     }
 
@@ -106,7 +107,7 @@ class EveningTests {
                 .untilAsserted(this::assertConsistent);
     }
 
-    /** It runs last, so that no test has to wait for the dead instance to start again. */
+    /** Runs last, so that no test has to wait for the crashed instance to restart. */
     @Test
     @Order(2)
     void pageShowsWhichInstanceRefundsACrashedPurchase() {
@@ -122,9 +123,9 @@ class EveningTests {
         }
     }
 
-    /** The buyer retries at once, so the next holder of the seat's lock must undo the first attempt. */
+    /** The buyer retries immediately, so the next holder of the seat's lock must undo the first attempt. */
     private void crashAndRetryOnAnotherInstance(long seat) {
-        // On a busy machine, a purchase may time out before it gets to the crash
+        // On a busy machine, a purchase may time out before it reaches the crash
         Awaitility.await("box-b crashes")
                 .atMost(Duration.ofMinutes(2))
                 .until(() -> !boxes.get("box-b").isAlive() || buyers.buy("box-b", seat, "CRASH_AFTER_CHARGE", "crash"));
