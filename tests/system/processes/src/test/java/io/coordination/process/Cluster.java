@@ -71,7 +71,7 @@ final class Cluster implements AutoCloseable {
                 count,
                 store,
                 product,
-                IntStream.range(0, count).mapToObj(number -> "copy-" + number).toList(),
+                IntStream.range(0, count).mapToObj(number -> "instance-" + number).toList(),
                 extraArguments);
     }
 
@@ -248,7 +248,7 @@ final class Cluster implements AutoCloseable {
                     .sorted()
                     .collect(Collectors.joining(" "));
             await(node + " has the links " + expected, () -> {
-                child(node).send("ways");
+                child(node).send("link-types");
                 return child(node).awaitResponse(Kind.LINKS).detail().equals(expected);
             });
         }

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 /**
  * Handles the commands that the parent process sends to the instance's standard input. {@code hold SEAT} acquires a
  * lease and keeps it, through any {@code write} commands, until {@code release}. {@code links} reports the state of the
- * other instances, and {@code ways} reports the {@link LinkType} by which each is linked.
+ * other instances, and {@code link-types} reports the {@link LinkType} by which each is linked.
  */
 final class CommandHandler {
 
@@ -49,7 +49,7 @@ final class CommandHandler {
                 case "hold" -> new Thread(() -> hold(parts[1]), "holder").start();
                 case "write", "release" -> holderCommands.add(parts[0]);
                 case "links" -> voice.report(Kind.LINKS, links());
-                case "ways" -> voice.report(Kind.LINKS, linkTypes());
+                case "link-types" -> voice.report(Kind.LINKS, linkTypes());
                 default -> voice.report(Kind.BROKEN, "Unknown command: " + command);
             }
         }

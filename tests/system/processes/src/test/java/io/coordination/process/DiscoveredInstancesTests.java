@@ -8,17 +8,17 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests instances without a member list under load. {@code -Dcopies=10} starts more instances. */
+/** Tests instances without a member list under load. {@code -Dinstances=10} starts more instances. */
 @EnabledOnOs(OS.LINUX)
 class DiscoveredInstancesTests {
     /** {@code IdenticalInstancesTests} covers linking instances through each store, without faults. */
     @ParameterizedTest
     @CsvSource({"POSTGRESQL,true", "REDIS,false"})
     void instancesSurviveAPauseAKillAndARestart(Store store, boolean direct) {
-        String name = "copies-" + store + "-" + direct;
+        String name = "discovered-" + store + "-" + direct;
         try (Cluster cluster = Cluster.ofDiscovered(
                 name,
-                Integer.getInteger("copies", 3),
+                Integer.getInteger("instances", 3),
                 store,
                 Product.today(List.of()),
                 "--spring.application.name=" + name,

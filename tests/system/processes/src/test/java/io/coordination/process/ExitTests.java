@@ -76,7 +76,7 @@ class ExitTests {
         Process process = Jvm.start(
                 Batch.class,
                 List.of(
-                        "--place=" + exitPoint,
+                        "--exit-point=" + exitPoint,
                         "--port=" + RealRedis.connections().getPort(),
                         "--coordination.store=redis",
                         "--coordination.redis.prefix=" + prefix,
@@ -128,7 +128,7 @@ class ExitTests {
             DistributedLockManager locks = app.getBean(DistributedLockManager.class);
             InstanceCoordinator coordinator = app.getBean(InstanceCoordinator.class);
             Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> coordinator.isLeader("jobs"));
-            switch (app.getEnvironment().getRequiredProperty("place", ExitPoint.class)) {
+            switch (app.getEnvironment().getRequiredProperty("exit-point", ExitPoint.class)) {
                 case LOCKED_METHOD -> export.run();
                 case OPERATION -> export.runAsOperation();
                 case LEADER_METHOD -> export.runAsLeader();

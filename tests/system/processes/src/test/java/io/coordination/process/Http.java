@@ -15,7 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executors;
 
-/** HTTP calls between the processes of a test. A request is a list of words, and the response is a string. */
+/** HTTP calls between the processes of a test. A request is a list of arguments, and the response is a string. */
 final class Http {
 
     private static final String HOST = "127.0.0.1";

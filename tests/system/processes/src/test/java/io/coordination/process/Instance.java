@@ -28,7 +28,7 @@ class Instance {
         System.setOut(System.err);
         SpringApplication application = new SpringApplication(Instance.class);
         application.setWebApplicationType(WebApplicationType.NONE);
-        application.addInitializers(context -> context.getBeanFactory().registerSingleton("voice", voice));
+        application.addInitializers(context -> context.getBeanFactory().registerSingleton("reporter", voice));
         ConfigurableApplicationContext context = application.run(arguments);
         new CommandHandler(
                         context.getBean(DistributedLockManager.class),
@@ -70,12 +70,12 @@ class Instance {
     }
 
     @Bean
-    LeaderWorkload leading(InstanceCoordinator coordinator, Ledger ledger, Reporter voice) {
+    LeaderWorkload leaderWorkload(InstanceCoordinator coordinator, Ledger ledger, Reporter voice) {
         return new LeaderWorkload(coordinator, ledger, voice);
     }
 
     @Bean
-    MessageLoad talk(
+    MessageLoad messageLoad(
             CrossInstanceSynchronizer messages,
             Reporter voice,
             @Value("${process.writer}") String writer,
