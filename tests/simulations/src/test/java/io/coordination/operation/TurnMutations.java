@@ -172,6 +172,6 @@ final class TurnMutations {
                         Mutant.of(
                                 OperationRun.class,
                                 "return List.of(DueAction.TELL, DueAction.STOP_BODY);",
-                                "((WalkOperation) turn).early = bodyExited(attempt, true, null, new IllegalStateException(), now); $0")));
+                                "((WalkOperation) turn).earlyStep = bodyExited(attempt, true, null, new IllegalStateException(), now); $0")));
     }
 }
