@@ -36,7 +36,7 @@ class SeatNewsTests {
 
     private static final List<String> BOXES = List.of("box-a", "box-b", "box-c");
 
-    /** Few enough seats that all their news fit on a board. */
+    /** Few enough seats that all their news items fit on a board. */
     private static final int SEATS = 6;
 
     private static final int BUYERS_PER_SEAT = 6;
@@ -104,7 +104,7 @@ class SeatNewsTests {
             assertThat(news(box)
                             .filter(line -> line.path("latest").asBoolean())
                             .collect(Collectors.toMap(SeatNewsTests::seat, SeatNewsTests::change)))
-                    .as("the latest at %s", box)
+                    .as("the latest news on %s", box)
                     .isEqualTo(statuses);
         }
     }

@@ -158,7 +158,7 @@ class ChatTests {
         assertThat(received("frame.body + ' at ' + frame.headers.destination"))
                 .as(feature)
                 .isEqualTo(Stream.of("0", "1", "2")
-                        .map(each -> windows.contains(each) ? frame : "")
+                        .map(window -> windows.contains(window) ? frame : "")
                         .toList());
     }
 
