@@ -129,7 +129,7 @@ final class WalkOperation extends Turn {
         return hasRollback ? operation.withRollback(context -> {}) : operation;
     }
 
-    /** The same for a caller whose transaction has the key. */
+    /** Returns a copy without the key, for a caller whose transaction already holds the key. */
     WalkOperation withoutKey() {
         WalkOperation copy = new WalkOperation(
                 id,

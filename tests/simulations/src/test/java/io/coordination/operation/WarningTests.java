@@ -117,7 +117,7 @@ class WarningTests {
         ops.time.advance(SECOND.multipliedBy(2));
         assertThat(onlyWarning().getFormattedMessage())
                 .contains("stuck#1", "is still running", "PT1S", "HOLD", "coordination-operations-");
-        assertThat(stackContains(onlyWarning(), "stay")).isTrue();
+        assertThat(stackContains(onlyWarning(), "blockUntilReleased")).isTrue();
     }
 
     @Test
@@ -130,7 +130,7 @@ class WarningTests {
         assertThat(onlyWarning().getFormattedMessage())
                 .startsWith("The rollback of fails")
                 .contains("is still running");
-        assertThat(stackContains(onlyWarning(), "stay")).isTrue();
+        assertThat(stackContains(onlyWarning(), "blockUntilReleased")).isTrue();
     }
 
     @Test

@@ -34,9 +34,9 @@ final class Digest {
             "Vote.freeAt",
             "Vote.othersWait",
             "Vote.answered",
-            "Replies.renew",
-            "Claim.backOff",
-            "Requests.refusals",
+            "PendingReplies.renew",
+            "Claim.backoff",
+            "RequestSender.refusals",
             "Requester.confirmations",
             "PeerNode.lastReading");
 
@@ -44,7 +44,7 @@ final class Digest {
      * Fields that are omitted while no attempt awaits a response or the lease is held: when the attempt would be
      * abandoned, and which request blocks it.
      */
-    private static final Set<String> ATTEMPT_FIELDS = Set.of("Replies.calledAt", "Vote.queued", "Vote.behindEarlier");
+    private static final Set<String> ATTEMPT_FIELDS = Set.of("PendingReplies.calledAt", "Vote.queued", "Vote.behindEarlier");
 
     private static final int NULL = 1;
     private static final int SEEN = 2;
@@ -163,8 +163,8 @@ final class Digest {
             if (value instanceof Replies replies && !replies.isAwaited()) {
                 ignored.addAll(ATTEMPT_FIELDS);
             } else if (name.equals("Claim.collected") && Boolean.TRUE.equals(value)) {
-                ignored.add("Claim.collectBy");
-            } else if (name.equals("Claim.nextAsk")
+                ignored.add("Claim.collectDeadline");
+            } else if (name.equals("Claim.nextRequestAt")
                     && Long.valueOf(Timers.NEVER).equals(value)) {
                 ignored.add("Claim.renewStamp");
             }

@@ -16,7 +16,7 @@ record Mutation(String rule, String expected, boolean isRare, PeerWalkSetting se
 
     /** Liveness violations show only in a healed phase, whereas safety violations need none. */
     int healsOneIn() {
-        return expected.startsWith("not") ? 1 : Integer.MAX_VALUE;
+        return expected.startsWith("an instance was not served") ? 1 : Integer.MAX_VALUE;
     }
 
     @Override

@@ -10,7 +10,7 @@ final class Mutations {
     private static final String TWO_HOLDERS = "two holders.*";
     private static final String TOKEN = "the token does not rise.*";
     private static final String EITHER = TWO_HOLDERS + "|" + TOKEN + "|.*does not exclude others.*";
-    private static final String STUCK = "not everybody is served.*";
+    private static final String STUCK = "an instance was not served.*";
     private static final PeerWalkSetting WAITING = PeerWalkSetting.WAITING;
     private static final PeerWalkSetting READING = PeerWalkSetting.READING;
     private static final PeerWalkSetting FRESH = PeerWalkSetting.FRESH;
