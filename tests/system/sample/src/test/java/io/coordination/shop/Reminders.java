@@ -5,7 +5,7 @@ import io.coordination.shop.Shop.Payments;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 
-/** A job that runs three times at its start, once for each schedule. Only some instances of the shop have this bean. */
+/** A job that runs three times at startup, once for each schedule. Only some instances of the shop have this bean. */
 @EnableScheduling
 public class Reminders {
 

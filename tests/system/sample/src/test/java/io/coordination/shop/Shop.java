@@ -13,7 +13,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.transaction.annotation.Transactional;
 
-/** An application in which things go wrong. */
+/** An application whose locks, listeners and operations can be made to hang or fail. */
 @Configuration(proxyBeanMethods = false)
 @EnableAutoConfiguration
 @Import(Shop.Payments.class)
