@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.util.ClassUtils;
 
 /**
- * The twin of {@link CoordinationHealthIndicator} for Spring Boot 3. The health types of both generations come in one Maven artifact, so the
+ * The counterpart of {@link CoordinationHealthIndicator} for Spring Boot 3. The health types of both generations come in one Maven artifact, so the
  * compiler can see only those of 4. This class reaches those of 3 by reflection.
  */
 public final class Boot3HealthIndicator implements InvocationHandler {
@@ -39,8 +39,9 @@ public final class Boot3HealthIndicator implements InvocationHandler {
     }
 
     /** {@return an instance of {@link #type()}} */
-    public static Object of(HealthCheck check) {
+    public static Object of(Diagnosis diagnosis) {
         Class<?> type = type();
+        HealthCheck check = new HealthCheck(diagnosis);
         return Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, new Boot3HealthIndicator(check));
     }
 

@@ -16,7 +16,7 @@ public record ConnectionRow(
         return new ConnectionRow(
                 status.owner().toString(),
                 status.name(),
-                Words.of(status.state()),
+                ReportText.of(status.state()),
                 status.version(),
                 status.age(),
                 status.isSuspected());

@@ -22,7 +22,7 @@ import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 public final class CoordinationEndpoint {
 
     private static final int DEFAULT_LIMIT = 100;
-    private static final int LARGEST_LIMIT = 1000;
+    private static final int MAX_LIMIT = 1000;
 
     private final CoordinationNode node;
     private final DistributedLockManager locks;
@@ -76,14 +76,14 @@ public final class CoordinationEndpoint {
 
     /**
      * @param name only locks, operations, topics, subscribers, groups, states, connections and jobs of this name; null for all
-     * @param limit the most rows of each kind, 1 to {@value #LARGEST_LIMIT}; null for {@value #DEFAULT_LIMIT}
+     * @param limit the maximum number of rows of each kind, 1 to {@value #MAX_LIMIT}; null for {@value #DEFAULT_LIMIT}
      */
     @ReadOperation
     @SuppressWarnings({"deprecation", "MultipleNullnessAnnotations"}) // Spring Boot 3 reads only Spring's @Nullable
     public CoordinationReport report(
             @org.springframework.lang.Nullable @Nullable String name,
             @org.springframework.lang.Nullable @Nullable Integer limit) {
-        int most = rows(limit);
+        int maximum = rows(limit);
         List<LockStatus> all = locks.locks();
         LockTotals now = LockTotals.of(all);
         return new CoordinationReport(
@@ -91,29 +91,29 @@ public final class CoordinationEndpoint {
                 node.scope(),
                 node.store(),
                 new Totals(now.held(), now.waiting(), now.atRisk(), history.ended(), history.lost()),
-                held(named(name, all), most),
-                waiting(named(name, all), most),
-                ended(name, most),
+                held(named(name, all), maximum),
+                waiting(named(name, all), maximum),
+                ended(name, maximum),
                 peers == null ? null : peers.report(),
-                operations == null ? null : operations.report(name, most),
-                messages == null ? null : messages.report(name, most),
-                coordinator == null ? null : elections(coordinator, name, most),
-                states == null ? null : states.states(name, most),
-                states == null ? null : states.connections(name, most),
-                permits(name, most),
-                durable == null ? null : durable.report(name, most),
-                journal == null ? null : journal.report(name, most),
-                jobs == null ? null : jobs.report(name, most));
+                operations == null ? null : operations.report(name, maximum),
+                messages == null ? null : messages.report(name, maximum),
+                coordinator == null ? null : elections(coordinator, name, maximum),
+                states == null ? null : states.states(name, maximum),
+                states == null ? null : states.connections(name, maximum),
+                permits(name, maximum),
+                durable == null ? null : durable.report(name, maximum),
+                journal == null ? null : journal.report(name, maximum),
+                jobs == null ? null : jobs.report(name, maximum));
     }
 
     /** Checks the parameter {@code limit} of a request. */
     static int rows(@Nullable Integer limit) {
-        int most = limit == null ? DEFAULT_LIMIT : limit;
-        if (most < 1 || most > LARGEST_LIMIT) {
-            String reason = "limit must be 1 to " + LARGEST_LIMIT + ", but was " + most + ".";
+        int maximum = limit == null ? DEFAULT_LIMIT : limit;
+        if (maximum < 1 || maximum > MAX_LIMIT) {
+            String reason = "limit must be from 1 to " + MAX_LIMIT + ", but was " + maximum + ".";
             throw new InvalidEndpointRequestException(reason, reason);
         }
-        return most;
+        return maximum;
     }
 
     private @Nullable List<PermitsRow> permits(@Nullable String name, int maximum) {
@@ -126,10 +126,10 @@ public final class CoordinationEndpoint {
         return rows.isEmpty() ? null : rows;
     }
 
-    private static List<ElectionRow> elections(InstanceCoordinator coordinator, @Nullable String name, int most) {
+    private static List<ElectionRow> elections(InstanceCoordinator coordinator, @Nullable String name, int maximum) {
         return coordinator.groups().stream()
                 .filter(group -> name == null || group.group().equals(name))
-                .limit(most)
+                .limit(maximum)
                 .map(ElectionRow::of)
                 .toList();
     }
@@ -139,28 +139,28 @@ public final class CoordinationEndpoint {
                 .filter(lock -> name == null || lock.resource().name().equals(name));
     }
 
-    private static List<HeldRow> held(Stream<LockStatus> locks, int most) {
+    private static List<HeldRow> held(Stream<LockStatus> locks, int maximum) {
         return locks.filter(lock -> lock.held() != null)
                 .map(HeldRow::of)
                 .sorted(Comparator.comparing(HeldRow::since)
                         .thenComparing(HeldRow::name)
                         .thenComparing(HeldRow::key))
-                .limit(most)
+                .limit(maximum)
                 .toList();
     }
 
-    private static List<WaitingRow> waiting(Stream<LockStatus> locks, int most) {
+    private static List<WaitingRow> waiting(Stream<LockStatus> locks, int maximum) {
         return locks.filter(lock -> lock.held() == null && lock.waiting() > 0)
                 .map(WaitingRow::of)
                 .sorted(Comparator.comparing(WaitingRow::name).thenComparing(WaitingRow::key))
-                .limit(most)
+                .limit(maximum)
                 .toList();
     }
 
-    private List<EndedRow> ended(@Nullable String name, int most) {
+    private List<EndedRow> ended(@Nullable String name, int maximum) {
         return history.newestFirst().stream()
                 .filter(lease -> name == null || lease.resource().name().equals(name))
-                .limit(most)
+                .limit(maximum)
                 .map(EndedRow::of)
                 .toList();
     }

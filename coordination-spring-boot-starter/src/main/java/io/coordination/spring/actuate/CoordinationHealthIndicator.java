@@ -1,5 +1,6 @@
 package io.coordination.spring.actuate;
 
+import java.time.Duration;
 import io.coordination.election.InstanceCoordinator;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.ThreadedLeaseStore;
@@ -8,11 +9,13 @@ import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
 
 /**
- * Down if no lock can be taken: without a majority of the instances, or while the database or Redis does not answer. Out of service while the vote of this instance
- * does not count yet, and while operations wait for turns that abandoned bodies hold. Messages, elections and unreachable copies are only shown.
- * The detail {@code problems} explains what is wrong.
+ * Reports {@code DOWN} if no lock can be acquired: a majority of the voters is unreachable, or the database or Redis does not answer. Reports
+ * {@code OUT_OF_SERVICE} while this instance does not vote yet, and while abandoned operations block all others. Problems with messages, elections and
+ * unreachable instances do not change the status. The detail {@code problems} explains each problem.
  */
 public final class CoordinationHealthIndicator extends AbstractHealthIndicator {
+
+    private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(5);
 
     private final HealthCheck check;
 
@@ -24,12 +27,12 @@ public final class CoordinationHealthIndicator extends AbstractHealthIndicator {
             @Nullable OperationsView operations,
             @Nullable MessagesView messages,
             @Nullable InstanceCoordinator coordinator) {
-        this(new HealthCheck(node, locks, store, peers, operations, messages, coordinator));
+        this(new Diagnosis(node, locks, store, peers, operations, messages, coordinator, null, LEADER_TIMEOUT));
     }
 
-    public CoordinationHealthIndicator(HealthCheck check) {
+    public CoordinationHealthIndicator(Diagnosis diagnosis) {
         super(HealthCheck.FAILED);
-        this.check = check;
+        this.check = new HealthCheck(diagnosis);
     }
 
     @Override

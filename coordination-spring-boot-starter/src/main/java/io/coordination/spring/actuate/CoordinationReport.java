@@ -12,13 +12,13 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answer of the endpoint. Its JSON, with that of all its parts, is API: names are only added. A process is written as its node id and incarnation. Tokens, terms
- * and numbers of elections are strings, as JavaScript numbers are too short for them. The key of a lock is empty if it has none. A failure is a class and a message,
+ * The response of the endpoint. Its JSON is API: fields are added, but never removed or renamed. A process is written as its node id and incarnation. Tokens, terms
+ * and election numbers are strings, as JavaScript numbers lack the precision. The key of a lock is empty if it has none. A failure is a class and a message,
  * shortened.
  *
  * @param scope which instances share the locks
- * @param totals over all locks, also if there are fewer rows
- * @param waiting resources that others hold
+ * @param totals over all locks, even if the limit omits rows
+ * @param waiting locks that this instance waits for and does not hold
  * @param history ended leases, latest first
  * @param peers absent if no other instances are listed
  * @param operations absent without an executor, or with several
@@ -87,7 +87,7 @@ public record CoordinationReport(
     }
 
     /**
-     * Numbers over all locks of this instance.
+     * Counts over all locks of this instance.
      *
      * @param atRisk leases held now whose last renewal failed
      * @param ended since the start, lost leases included
@@ -105,7 +105,7 @@ public record CoordinationReport(
     /**
      * A lease held now.
      *
-     * @param remaining until it runs out, unless it is renewed
+     * @param remaining until it expires, unless it is renewed
      */
     public record HeldRow(
             String name,
@@ -125,7 +125,7 @@ public record CoordinationReport(
                     status.resource().key(),
                     HolderRow.of(held.holder()),
                     held.token().toString(),
-                    Words.of(held.state()),
+                    ReportText.of(held.state()),
                     held.since(),
                     held.heldFor(),
                     held.remaining(),
@@ -134,9 +134,9 @@ public record CoordinationReport(
     }
 
     /**
-     * A resource that is waited for and not held by this instance.
+     * A lock that this instance waits for and does not hold.
      *
-     * @param heldBy absent if the store does not tell
+     * @param heldBy absent if the store does not report the holder
      */
     public record WaitingRow(
             String name, String key, int waiting, @Nullable String heldBy) {
@@ -183,7 +183,7 @@ public record CoordinationReport(
                     lease.token().toString(),
                     lease.since(),
                     lease.heldFor(),
-                    lease.loss() == null ? "released" : Words.of(lease.loss()));
+                    lease.loss() == null ? "released" : ReportText.of(lease.loss()));
         }
     }
 }

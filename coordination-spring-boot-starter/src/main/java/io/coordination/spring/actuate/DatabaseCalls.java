@@ -12,47 +12,47 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 
 /**
- * Calls the database for operators. A caller waits for 8 s at most, and the call then goes on in the background. If there is no result, the function
- * {@code unfinished} makes one from the reason. Safe for any thread.
+ * Calls the database for operators. A caller waits for 8 s at maximum, and the call then continues in the background. If the call fails or times out,
+ * {@code fallback} builds the result from the reason. Safe for any thread.
  */
 final class DatabaseCalls {
 
-    /** Shorter than the time for which the page waits for the instance that acts. */
+    /** Shorter than the page's timeout for an action. */
     private static final Duration TIMEOUT = Duration.ofSeconds(8);
 
     private final boolean hideData;
     private final Logger log;
-    private final Executor threads = Workers.atMost(4, 4, "coordination-order");
+    private final Executor threads = Workers.atMost(4, 4, "coordination-action");
 
     DatabaseCalls(boolean hideData, Logger log) {
         this.hideData = hideData;
         this.log = log;
     }
 
-    <T> T read(Supplier<T> query, Function<String, T> unfinished) {
-        return withTimeout(query, unfinished, Words.noAnswerWithin("database", TIMEOUT));
+    <T> T read(Supplier<T> query, Function<String, T> fallback) {
+        return withTimeout(query, fallback, ReportText.timedOut("database", TIMEOUT));
     }
 
-    /** The order must log its outcome. */
-    <T> T change(Supplier<T> order, Function<String, T> unfinished) {
-        return withTimeout(order, unfinished, "The order is still running. The log will have its outcome.");
+    /** The action must log its outcome. */
+    <T> T change(Supplier<T> action, Function<String, T> fallback) {
+        return withTimeout(action, fallback, "The action is still running. Its outcome will be logged.");
     }
 
     /** Logs a failure, and returns its description for the operator. */
     String failed(Throwable failure) {
-        log.warn("An order of an operator has failed.", failure);
-        return Words.failedCall("database", failure, hideData);
+        log.warn("An operator action failed.", failure);
+        return ReportText.failedCall("database", failure, hideData);
     }
 
-    private <T> T withTimeout(Supplier<T> call, Function<String, T> unfinished, String whenLate) {
+    private <T> T withTimeout(Supplier<T> call, Function<String, T> fallback, String timeoutText) {
         try {
             return CompletableFuture.supplyAsync(call, threads)
                     .exceptionally(wrapped ->
-                            unfinished.apply(failed(Objects.requireNonNullElse(wrapped.getCause(), wrapped))))
-                    .completeOnTimeout(unfinished.apply(whenLate), TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                            fallback.apply(failed(Objects.requireNonNullElse(wrapped.getCause(), wrapped))))
+                    .completeOnTimeout(fallback.apply(timeoutText), TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                     .join();
         } catch (RejectedExecutionException full) {
-            return unfinished.apply("Refused: too many earlier orders wait for the database. Try again later.");
+            return fallback.apply("Refused: too many earlier actions are waiting for the database. Retry later.");
         }
     }
 }

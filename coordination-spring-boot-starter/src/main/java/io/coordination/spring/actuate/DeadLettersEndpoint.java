@@ -4,8 +4,8 @@ import io.coordination.causal.DeadLetter;
 import io.coordination.causal.KeptDeadLetters;
 import io.coordination.causal.MessageRefusedException;
 import io.coordination.runtime.SanitizingLogger;
-import io.coordination.spring.actuate.DurableOrders.Result;
-import io.coordination.spring.actuate.DurableOrders.StoredLetters;
+import io.coordination.spring.actuate.DurableActions.Result;
+import io.coordination.spring.actuate.DurableActions.StoredLetters;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -20,22 +20,22 @@ import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.context.ApplicationEventPublisher;
 
 /**
- * Passes dead letters to their subscriber again, by order of an operator. Any instance lists, redelivers and discards the stored dead letters of durable topics.
- * Other dead letters are only in the memory of the instance that failed. Each order is logged and published as an audit event of type {@value #AUDIT_TYPE} or
+ * Lets an operator redeliver dead letters to their subscriber. Any instance lists, redelivers and discards the stored dead letters of durable topics.
+ * Other dead letters are only in the memory of the instance that failed. Each action is logged and published as an audit event of type {@value #AUDIT_TYPE} or
  * {@code DEAD_LETTERS_DISCARDED}.
  */
 @Endpoint(id = "deadletters", defaultAccess = Access.NONE)
 public final class DeadLettersEndpoint {
 
-    static final String AUDIT_TYPE = DurableOrders.REDELIVER_AUDIT_TYPE;
+    static final String AUDIT_TYPE = DurableActions.REDELIVER_AUDIT_TYPE;
 
     private static final Logger log = SanitizingLogger.named("io.coordination.causal");
 
-    private static final String NOT_DURABLE = "This instance has no durable topic, so it knows no stored dead letters.";
+    private static final String NOT_DURABLE = "This instance has no durable topic, so it cannot read stored dead letters.";
 
     private final KeptDeadLetters letters;
     private final ApplicationEventPublisher events;
-    private final @Nullable DurableOrders stored;
+    private final @Nullable DurableActions stored;
 
     /** An endpoint that neither lists nor discards dead letters. */
     public DeadLettersEndpoint(KeptDeadLetters letters, ApplicationEventPublisher events) {
@@ -44,16 +44,16 @@ public final class DeadLettersEndpoint {
 
     /** @param stored null without a durable topic */
     public DeadLettersEndpoint(
-            KeptDeadLetters letters, ApplicationEventPublisher events, @Nullable DurableOrders stored) {
+            KeptDeadLetters letters, ApplicationEventPublisher events, @Nullable DurableActions stored) {
         this.stored = stored;
         this.letters = letters;
         this.events = events;
     }
 
-    /** The result of the order. */
+    /** The result of the action. */
     public record GivenAgain(int given, String outcome) {}
 
-    /** The result of the order. */
+    /** The result of the action. */
     public record Discarded(int discarded, String outcome) {}
 
     /**
@@ -95,7 +95,7 @@ public final class DeadLettersEndpoint {
 
     /**
      * @param message the id of a message, or of a stored dead letter; null for all dead letters of the subscriber
-     * @return how many letters were passed on. Section "messages" of the coordination endpoint shows whether they are handled.
+     * @return how many dead letters were redelivered. The section "messages" of the coordination endpoint shows whether they are handled.
      */
     @WriteOperation
     @SuppressWarnings({"deprecation", "MultipleNullnessAnnotations"}) // Spring Boot 3 reads only Spring's @Nullable
@@ -112,20 +112,20 @@ public final class DeadLettersEndpoint {
         }
         if (wanted.isEmpty()) {
             return new GivenAgain(
-                    0, "This instance keeps no such dead letter. Ask the one whose subscriber has not handled it.");
+                    0, "This instance has no such dead letter. Call the instance on which the subscriber failed.");
         }
         int given = 0;
-        String outcome = "The subscriber is given them again.";
+        String outcome = "The dead letters are being redelivered.";
         try {
             for (DeadLetter letter : wanted) {
                 Object unused = letters.giveAgain(letter);
                 given++;
             }
         } catch (MessageRefusedException | IllegalStateException refused) {
-            outcome = "The others are kept: " + Words.of(refused);
+            outcome = "The remaining dead letters are kept: " + ReportText.of(refused);
         }
         Operator operator = Operator.of(security);
-        log.warn("{} dead letters are given to {} again by order of {}.", given, subscriber, operator.name());
+        log.warn("{} dead letters are redelivered to {} at the request of {}.", given, subscriber, operator.name());
         operator.audit(events, AUDIT_TYPE, Map.of("subscriber", subscriber, "given", given, "outcome", outcome));
         return new GivenAgain(given, outcome);
     }

@@ -80,13 +80,13 @@ public record DurableReport(
                     letter.message().toString(),
                     letter.node(),
                     letter.attempts(),
-                    hideData ? Words.exceptionClass(letter.error()) : letter.error(),
+                    hideData ? ReportText.exceptionClass(letter.error()) : letter.error(),
                     letter.failedAt(),
                     hideData ? null : new String(letter.payload().bytes(), StandardCharsets.UTF_8));
         }
 
         StoredLetterRow shortened() {
-            return with(Words.shortened(failure), payload == null ? null : Words.shortened(payload));
+            return with(ReportText.shortened(failure), payload == null ? null : ReportText.shortened(payload));
         }
 
         StoredLetterRow withoutPayload() {

@@ -29,14 +29,14 @@ public record ElectionRow(
     /**
      * The result of an election.
      *
-     * @param candidates those that answered in time, the winner first
+     * @param candidates the instances that responded in time, the winner first
      */
     public record Last(String number, String decidedBy, String winner, String reason, List<CandidateRow> candidates) {}
 
     /**
      * A candidate of an election.
      *
-     * @param knowledge number of messages that it knew of
+     * @param knowledge the number of messages that it had received
      * @param load of its machine in percent; -1 if not known
      */
     public record CandidateRow(
@@ -60,7 +60,7 @@ public record ElectionRow(
         Leader leader = status.leader();
         return new ElectionRow(
                 status.group(),
-                Words.of(status.phase()),
+                ReportText.of(status.phase()),
                 status.settings().priority(),
                 status.settings().mayLead(),
                 leader == null ? null : leader.process().toString(),
@@ -78,10 +78,10 @@ public record ElectionRow(
                 result.candidates().stream().map(CandidateRow::of).toList());
     }
 
-    static String leaderInWords(GroupStatus status) {
+    static String describeLeader(GroupStatus status) {
         Leader leader = status.leader();
         return leader == null
-                ? "nobody, for " + status.unchangedFor().toSeconds() + " s"
+                ? "no leader for " + status.unchangedFor().toSeconds() + " s"
                 : leader.process() + " with term " + leader.term();
     }
 }

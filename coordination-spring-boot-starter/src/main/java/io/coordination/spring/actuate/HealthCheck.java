@@ -1,193 +1,143 @@
 package io.coordination.spring.actuate;
 
 import io.coordination.channel.Member;
-import io.coordination.discovery.Discovery;
 import io.coordination.election.InstanceCoordinator;
-import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.Lease;
 import io.coordination.lock.LockOptions;
 import io.coordination.lock.Resource;
 import io.coordination.lock.ThreadedLeaseStore;
-import io.coordination.operation.OperationCounts;
-import io.coordination.peer.PeerState;
+import io.coordination.spring.actuate.Diagnosis.Finding;
+import io.coordination.spring.actuate.Diagnosis.Status;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Computes the status and the details that {@link CoordinationHealthIndicator} describes. It uses no type of Spring Boot, as those differ between 3 and 4. */
-public final class HealthCheck {
+/** Turns a {@link Diagnosis} into a health status with details. It uses no type of Spring Boot, as those differ between 3 and 4. */
+final class HealthCheck {
 
-    static final String FAILED = "The state of coordination could not be read";
+    static final String FAILED = "The coordination health check failed";
 
     private static final Resource PROBE = Resource.named("coordination-health");
-    private static final int MAX_REASONS = 3;
+    private static final int MAX_FINDINGS_PER_REMEDY = 3;
 
-    private final CoordinationNode node;
-    private final DistributedLockManager locks;
+    /** @param status the code of one of Spring Boot's statuses */
+    record Result(String status, Map<String, Object> details) {}
 
-    private final @Nullable ThreadedLeaseStore store;
-    private final @Nullable PeerStatus peers;
-    private final @Nullable OperationsView operations;
-    private final @Nullable MessagesView messages;
-    private final @Nullable InstanceCoordinator coordinator;
+    private final Diagnosis diagnosis;
 
-    public HealthCheck(
-            CoordinationNode node,
-            DistributedLockManager locks,
-            @Nullable ThreadedLeaseStore store,
-            @Nullable PeerStatus peers,
-            @Nullable OperationsView operations,
-            @Nullable MessagesView messages,
-            @Nullable InstanceCoordinator coordinator) {
-        this.node = node;
-        this.locks = locks;
-        this.store = store;
-        this.peers = peers;
-        this.operations = operations;
-        this.messages = messages;
-        this.coordinator = coordinator;
+    HealthCheck(Diagnosis diagnosis) {
+        this.diagnosis = diagnosis;
     }
 
     Result run() {
-        Result result = new Result();
-        LockTotals totals = LockTotals.of(locks.locks());
+        LockTotals totals = LockTotals.of(diagnosis.locks().locks());
+        Map<String, Object> details = new LinkedHashMap<>();
+        details.put("node", diagnosis.node().id());
+        details.put("scope", diagnosis.node().scope());
+        details.put("store", diagnosis.node().store());
+        details.put("held", totals.held());
+        details.put("waiting", totals.waiting());
+        details.put("atRisk", totals.atRisk());
         List<String> problems = new ArrayList<>();
-        result.withDetail("node", node.id())
-                .withDetail("scope", node.scope())
-                .withDetail("store", node.store())
-                .withDetail("held", totals.held())
-                .withDetail("waiting", totals.waiting())
-                .withDetail("atRisk", totals.atRisk());
-        if (totals.atRisk() > 0) {
-            problems.add("The last renewal of " + totals.atRisk()
-                    + " of the leases held here failed. They are lost if none succeeds in time.");
-        }
-        if (store != null) {
-            add(store, result, problems);
-        }
-        if (operations != null) {
-            add(operations, result, problems);
-        }
-        if (messages != null) {
-            result.withDetail("messages", messages.inWords());
-        }
-        if (coordinator != null && !coordinator.groups().isEmpty()) {
-            Map<String, String> leaders = new TreeMap<>();
-            coordinator.groups().forEach(group -> leaders.put(group.group(), ElectionRow.leaderInWords(group)));
-            result.withDetail("leaders", leaders);
-        }
-        if (peers != null && peers.arbitrates()) {
-            add(peers, result, problems);
-        }
-        String apart = peers == null ? null : peers.problem();
-        if (apart != null) {
-            problems.add(apart);
-        }
-        if (peers != null) {
-            addUnreachable(peers.unreachable(), result, problems);
-        }
+        // This call can be the first one that fails, so it comes before the diagnosis
+        checkStoreSettings(diagnosis.store(), problems);
+        List<Finding> findings = diagnosis.findings(totals);
+        problems.addAll(describe(findings));
+        addStoreProblem(diagnosis.store(), details);
+        addOperations(diagnosis.operations(), details, problems);
+        addMessages(diagnosis.messages(), details);
+        addLeaders(diagnosis.coordinator(), details);
+        addPeers(diagnosis.peers(), details);
         if (!problems.isEmpty()) {
-            result.withDetail("problems", problems);
+            details.put("problems", problems);
         }
-        return result;
+        Status worst = findings.stream()
+                .map(Finding::status)
+                .max(Comparator.naturalOrder())
+                .orElse(Status.UP);
+        return new Result(worst.name(), details);
     }
 
-    private void add(ThreadedLeaseStore asked, Result result, List<String> problems) {
-        String warning = asked.warning();
+    /** Findings with the same remedy share one text. */
+    private static List<String> describe(List<Finding> findings) {
+        Map<String, List<Finding>> byRemedy = findings.stream()
+                .collect(Collectors.groupingBy(Finding::remedy, LinkedHashMap::new, Collectors.toList()));
+        return byRemedy.entrySet().stream()
+                .map(group -> group.getValue().stream()
+                        .limit(MAX_FINDINGS_PER_REMEDY)
+                        .map(it -> it.cause() == null ? it.sentence() : it.sentence() + " (" + it.cause() + ")")
+                        .collect(Collectors.joining(" ", "", " " + group.getKey())))
+                .toList();
+    }
+
+    /** Queries the store, which the diagnosis must not do. */
+    private static void checkStoreSettings(@Nullable ThreadedLeaseStore store, List<String> problems) {
+        String warning = store == null ? null : store.warning();
         if (warning != null) {
             problems.add(warning);
         }
-        Throwable problem = asked.problem();
+    }
+
+    private void addStoreProblem(@Nullable ThreadedLeaseStore store, Map<String, Object> details) {
+        Throwable problem = store == null ? null : store.problem();
         if (problem != null) {
-            result.down().withDetail("storeProblem", problem.toString());
-            problems.add("The store does not answer. No lock is granted until it does, and held leases may expire.");
+            details.put("storeProblem", problem.toString());
             // Without this call, an idle instance would not notice that the store answers again
-            var unused = locks.acquireAsync(PROBE, LockOptions.defaults().withWaitAtMost(Duration.ZERO))
+            var unused = diagnosis
+                    .locks()
+                    .acquireAsync(PROBE, LockOptions.defaults().withWaitAtMost(Duration.ZERO))
                     .thenAccept(Lease::close);
         }
     }
 
-    private static void add(OperationsView operations, Result result, List<String> problems) {
-        OperationCounts counts = operations.counts();
-        if (counts.blocked()) {
-            result.outOfServiceUnlessDown();
-            problems.add(
-                    "Operations wait, because bodies that have timed out still run and hold all turns. /actuator/coordination names them.");
-        }
-        if (operations.failedRollbacks() > 0) {
-            problems.add(
-                    operations.failedRollbacks()
-                            + " rollbacks have failed since the start. The log of io.coordination.operation names them. Unless the operation is durable, repeat its rollback, or undo the work by hand.");
-        }
-        result.withDetail("abandonedOperations", counts.abandoned())
-                .withDetail("failedRollbacks", operations.failedRollbacks());
-    }
-
-    private void add(PeerStatus peers, Result result, List<String> problems) {
-        PeerState state = peers.state();
-        if (state == PeerState.RECOVERING) {
-            result.outOfServiceUnlessDown();
-            problems.add(
-                    "This instance has just started and does not vote yet, because it may have forgotten a vote. That ends by itself.");
-        } else if (state == PeerState.SUPERSEDED) {
-            result.down();
-            problems.add("Another process has taken the node id " + node.id()
-                    + ". Give each instance its own coordination.node-id, and restart this one.");
-        } else if (!peers.hasQuorum()) {
-            result.down();
-            problems.add(peers.withoutQuorum());
-        }
-        result.withDetail("state", Words.of(state))
-                .withDetail("votersUp", peers.votersUpInWords())
-                .withDetail("tokensRiseBy", peers.tokensRiseBy());
-    }
-
-    /** The status stays. All copies report one that is cut off, so a probe would otherwise restart or drain them all. */
-    private static void addUnreachable(List<Member> copies, Result result, List<String> problems) {
-        if (copies.isEmpty()) {
+    /** Failed rollbacks are a total that never returns to zero, so they are not a finding. */
+    private static void addOperations(
+            @Nullable OperationsView operations, Map<String, Object> details, List<String> problems) {
+        if (operations == null) {
             return;
         }
-        result.withDetail("unreachable", copies.stream().map(Member::node).toList());
-        problems.add(copies.stream()
-                .limit(MAX_REASONS)
-                .map(copy -> copy.node() + " is registered, but cannot be reached: "
-                        + Objects.requireNonNullElse(copy.problem(), "it is silent.") + " ")
-                .collect(Collectors.joining("", "", Discovery.UNREACHABLE_ADVICE)));
+        long failed = operations.failedRollbacks();
+        if (failed > 0) {
+            problems.add(failed + (failed == 1 ? " rollback has" : " rollbacks have")
+                    + " failed since the start. The log of io.coordination.operation names them."
+                    + " Unless the operation is durable, retry its rollback, or undo the work by hand.");
+        }
+        details.put("abandonedOperations", operations.counts().abandoned());
+        details.put("failedRollbacks", failed);
     }
 
-    static final class Result {
-        private final Map<String, Object> details = new LinkedHashMap<>();
-        private String status = "UP";
-
-        /** The code of one of Spring Boot's statuses. */
-        String status() {
-            return status;
+    private static void addMessages(@Nullable MessagesView messages, Map<String, Object> details) {
+        if (messages != null) {
+            details.put("messages", messages.describeState());
         }
+    }
 
-        Map<String, Object> details() {
-            return details;
+    private static void addLeaders(@Nullable InstanceCoordinator coordinator, Map<String, Object> details) {
+        if (coordinator != null && !coordinator.groups().isEmpty()) {
+            Map<String, String> leaders = new TreeMap<>();
+            coordinator.groups().forEach(group -> leaders.put(group.group(), ElectionRow.describeLeader(group)));
+            details.put("leaders", leaders);
         }
+    }
 
-        private Result withDetail(String name, Object value) {
-            details.put(name, value);
-            return this;
+    private static void addPeers(@Nullable PeerStatus peers, Map<String, Object> details) {
+        if (peers == null) {
+            return;
         }
-
-        private Result down() {
-            status = "DOWN";
-            return this;
+        if (peers.isLockStore()) {
+            details.put("state", ReportText.of(peers.state()));
+            details.put("votersUp", peers.describeVotersUp());
+            details.put("tokensRiseBy", peers.tokensRiseBy());
         }
-
-        private void outOfServiceUnlessDown() {
-            if (!status.equals("DOWN")) {
-                status = "OUT_OF_SERVICE";
-            }
+        List<String> unreachable = peers.unreachable().stream().map(Member::node).toList();
+        if (!unreachable.isEmpty()) {
+            details.put("unreachable", unreachable);
         }
     }
 }

@@ -9,7 +9,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks each {@code Instant} and {@code Duration} in the answer of an endpoint. Jackson 3 writes them as ISO text. By default, Jackson 2 writes a number, or fails if it
+ * Marks each {@code Instant} and {@code Duration} in the response of an endpoint. Jackson 3 writes them as ISO text. By default, Jackson 2 writes a number, or fails if it
  * lacks the module for {@code java.time}.
  */
 @Target(ElementType.METHOD)

@@ -14,18 +14,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Reads all jobs from the store. A history has up to 5 KB, so it is kept until the status of its job changes. One call at a time, on any thread.
+ * Reads all jobs from the store. A history has up to 5 KB, so it is cached until the status of its job changes. One call at a time, on any thread.
  */
 final class JobsQuery {
 
-    /** A skipped run may leave the status as it was. So each call also reads the histories that it has kept for the longest time. */
+    /** A skipped run may leave the status as it was. So each call also refreshes this many of the oldest cached histories. */
     private static final int REREAD = 16;
 
     /** @param readIn the number of the call that has read the history */
     record Job(JobStatus status, List<RunRow> history, long readIn) {}
 
     private final ScheduledJobs jobs;
-    private Map<String, Job> known = Map.of();
+    private Map<String, Job> cache = Map.of();
     private long calls;
 
     JobsQuery(ScheduledJobs jobs) {
@@ -40,7 +40,7 @@ final class JobsQuery {
         Map<String, Job> current = new HashMap<>();
         for (JobStatus status : statuses) {
             List<JobRun> runs = histories.get(status.name());
-            Job before = known.get(status.name());
+            Job before = cache.get(status.name());
             if (runs != null) {
                 current.put(
                         status.name(),
@@ -49,12 +49,12 @@ final class JobsQuery {
                 current.put(status.name(), new Job(status, before.history, before.readIn));
             }
         }
-        known = current;
+        cache = current;
         return current;
     }
 
     private Set<String> toRead(List<JobStatus> statuses) {
-        Stream<JobStatus> oldest = known.values().stream()
+        Stream<JobStatus> oldest = cache.values().stream()
                 .sorted(Comparator.comparingLong(Job::readIn))
                 .limit(REREAD)
                 .map(Job::status);
@@ -65,7 +65,7 @@ final class JobsQuery {
 
     /** While a job is running, its next run moves with the time. */
     private boolean mayHaveRun(JobStatus now) {
-        Job before = known.get(now.name());
+        Job before = cache.get(now.name());
         return before == null
                 || !Objects.equals(before.status.lastSuccess(), now.lastSuccess())
                 || before.status.failures() != now.failures()

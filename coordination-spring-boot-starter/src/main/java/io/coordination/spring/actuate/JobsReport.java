@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The scheduled jobs of one instance with their runs on all instances, in {@link CoordinationReport}. Times are by the clock of the store.
  *
- * @param total the number of jobs of this instance, also if there are fewer rows
+ * @param total the number of jobs of this instance, even if the limit omits rows
  * @param jobs sorted by name, after those that are overdue or keep failing
- * @param warning why each instance keeps its ticks and its history to itself; absent if they are shared
+ * @param warning why the instances do not share ticks and histories; absent if they are shared
  * @param readAt when the store last returned the jobs for a report; absent if it never has
  * @param problem why the rows are not current; absent if they are
  */
@@ -29,12 +29,12 @@ public record JobsReport(
     /**
      * A job.
      *
-     * @param running the present run; absent if there is none
+     * @param running the current run; absent if there is none
      * @param lastRun the first entry of the history; absent if there is none
      * @param nextRun absent if no further tick follows
      * @param lastSuccess the end of the last successful run; absent if there was none
      * @param failures the number of runs that have failed or crashed since then
-     * @param history the last runs that have ended, the latest first; absent if it was not asked for
+     * @param history the last runs that have ended, the latest first; absent if it was not requested
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record JobRow(
@@ -98,12 +98,12 @@ public record JobsReport(
         static RunRow of(JobRun run) {
             return new RunRow(
                     run.tick().time(),
-                    Words.of(run.tick().cause()),
+                    ReportText.of(run.tick().cause()),
                     run.tick().attempt(),
                     run.instance(),
                     run.startedAt(),
                     run.duration(),
-                    Words.of(run.outcome()),
+                    ReportText.of(run.outcome()),
                     run.failure());
         }
     }

@@ -43,11 +43,11 @@ public record JournalReport(
     /**
      * A durable operation that could not be undone yet.
      *
-     * @param id for orders; it differs between two calls with the same operation id
+     * @param id identifies it in actions, and differs between two calls with the same operation id
      * @param operationId {@code (hidden)} if data is hidden
      * @param steps the names of the first {@value #MAX_STEPS} steps that are still to be undone, in that order
-     * @param node the instance that began it
-     * @param nextTryIn zero if a try is due or running; absent if only an operator starts one
+     * @param node the instance that started it
+     * @param nextTryIn zero if an attempt is due or running; absent if only an operator starts one
      * @param problem without the message of an exception if data is hidden
      * @param unknown whether it waits for an instance that knows its name and can read its arguments
      */
@@ -70,7 +70,7 @@ public record JournalReport(
             return new StuckRow(
                     operation.id(),
                     operation.name(),
-                    hideData ? Words.HIDDEN : operation.operationId(),
+                    hideData ? ReportText.HIDDEN : operation.operationId(),
                     operation.steps().stream().limit(MAX_STEPS).toList(),
                     operation.nodeId(),
                     operation.startedAt(),
@@ -83,20 +83,20 @@ public record JournalReport(
         /** The journal appends an exception after a colon. */
         private static String withoutMessage(String problem) {
             String[] parts = problem.split(": ", 2);
-            return parts.length == 1 ? problem : parts[0] + ": " + Words.exceptionClass(parts[1]);
+            return parts.length == 1 ? problem : parts[0] + ": " + ReportText.exceptionClass(parts[1]);
         }
 
         StuckRow shortened() {
             return new StuckRow(
                     id,
                     name,
-                    Words.shortened(operationId),
+                    ReportText.shortened(operationId),
                     steps,
                     node,
                     startedAt,
                     tries,
                     nextTryIn,
-                    Words.shortened(problem),
+                    ReportText.shortened(problem),
                     unknown);
         }
     }

@@ -14,7 +14,7 @@ public final class LockHistory implements LockObserver {
 
     private static final int DEFAULT_CAPACITY = 256;
 
-    private final Ring<EndedLease> leases;
+    private final RingBuffer<EndedLease> leases;
     private final LongAdder lost = new LongAdder();
 
     /** A history of {@value #DEFAULT_CAPACITY} leases. */
@@ -23,7 +23,7 @@ public final class LockHistory implements LockObserver {
     }
 
     public LockHistory(int capacity) {
-        leases = new Ring<>(capacity, "lease");
+        leases = new RingBuffer<>(capacity, "lease");
     }
 
     @Override

@@ -21,7 +21,7 @@ import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.context.ApplicationEventPublisher;
 
 /**
- * Revokes the lock of a body that does not end, by order of an operator. Only the instance that holds the lock can do so. Each release is logged and published as an
+ * Lets an operator revoke the lock of a holder that hangs. Only the instance that holds the lock can do so. Each release is logged and published as an
  * audit event of type {@value #AUDIT_TYPE}.
  */
 @Endpoint(id = "lockrelease", defaultAccess = Access.NONE)
@@ -42,7 +42,7 @@ public final class LockReleaseEndpoint {
     }
 
     /**
-     * The result of the order.
+     * The result of the action.
      *
      * @param holder absent if this instance did not hold the lock
      */
@@ -61,24 +61,24 @@ public final class LockReleaseEndpoint {
         Resource resource = resource(name, key);
         LeaseLoss loss = locks.revoke(resource).orElse(null);
         if (loss == null) {
-            return new Released(false, resource.name(), resource.key(), null, null, whoHolds(resource));
+            return new Released(false, resource.name(), resource.key(), null, null, describeHolder(resource));
         }
         Operator operator = Operator.of(security);
         String token = loss.token().toString();
         log.warn(
-                "The lease on {} with token {} was taken away from {} by order of {}.",
+                "The lease on {} with token {} was revoked from {} at the request of {}.",
                 resource,
                 token,
                 loss.holder(),
                 operator.name());
-        String outcome = shutOut(loss);
-        Map<String, Object> order = Map.of(
+        String outcome = fenceOff(loss);
+        Map<String, Object> data = Map.of(
                 "name", resource.name(),
                 "key", resource.key(),
                 "holder", loss.holder().toString(),
                 "token", token,
                 "outcome", outcome);
-        operator.audit(events, AUDIT_TYPE, order);
+        operator.audit(events, AUDIT_TYPE, data);
         return new Released(true, resource.name(), resource.key(), HolderRow.of(loss.holder()), token, outcome);
     }
 
@@ -91,32 +91,32 @@ public final class LockReleaseEndpoint {
         }
     }
 
-    private String shutOut(LeaseLoss loss) {
-        String goesOn = "Others can have the lock. The body that had it goes on, unless it asked to be interrupted. ";
+    private String fenceOff(LeaseLoss loss) {
+        String released = "The lock is released. The former holder keeps running, unless it asked to be interrupted. ";
         if (fences.isEmpty()) {
-            return goesOn + "Nothing here checks tokens, so what it writes is not refused.";
+            return released + "This instance checks no fencing tokens, so its writes are not rejected.";
         }
         try {
             fences.forEach(fence -> fence.shutOut(loss.resource(), loss.token()));
-            return goesOn + "What it writes is refused where its token is checked, and only there.";
+            return released + "Its writes are rejected only where its fencing token is checked.";
         } catch (RuntimeException e) {
-            log.warn("Token {} of {} could not be shut out.", loss.token(), loss.resource(), e);
-            return goesOn
-                    + "What it writes is refused once the next holder has written, not yet: its token could not be shut out ("
-                    + Words.of(e) + ").";
+            log.warn("The fencing token {} of {} could not be invalidated.", loss.token(), loss.resource(), e);
+            return released
+                    + "Its fencing token could not be invalidated, so its writes are rejected only after the next holder has written ("
+                    + ReportText.of(e) + ").";
         }
     }
 
-    private String whoHolds(Resource resource) {
+    private String describeHolder(Resource resource) {
         try {
             locks.acquire(resource, LockOptions.defaults().withWaitAtMost(Duration.ZERO))
                     .close();
-            return "Nobody holds this lock.";
+            return "The lock is not held.";
         } catch (LockNotAcquiredException e) {
-            return "This instance does not hold it. Ask the one that does. " + e.getMessage();
+            return "This instance does not hold the lock. Call the instance that holds it. " + e.getMessage();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return "This instance does not hold it. Ask the one that does.";
+            return "This instance does not hold the lock. Call the instance that holds it.";
         }
     }
 }

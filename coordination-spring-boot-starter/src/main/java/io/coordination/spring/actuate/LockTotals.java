@@ -4,10 +4,14 @@ import io.coordination.lock.LeaseState;
 import io.coordination.lock.LockStatus;
 import java.util.List;
 
-/** Numbers over all locks of this instance. */
-record LockTotals(int held, int waiting, int atRisk) {
+/**
+ * Counts over all locks of this instance.
+ *
+ * @param atRisk held leases whose last renewal failed
+ */
+public record LockTotals(int held, int waiting, int atRisk) {
 
-    static LockTotals of(List<LockStatus> locks) {
+    public static LockTotals of(List<LockStatus> locks) {
         int held = 0;
         int waiting = 0;
         int atRisk = 0;

@@ -10,7 +10,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 
 /**
- * The last dead letters, and the last messages that subscribers of this instance have missed. Keeps no payloads, and of failures a short text. Safe for any thread;
+ * The last dead letters, and the last messages that subscribers of this instance have missed. Keeps no payloads, and only a short text of each failure. Safe for any thread;
  * never blocks.
  */
 public final class MessageHistory implements MessageObserver {
@@ -18,8 +18,8 @@ public final class MessageHistory implements MessageObserver {
     private static final int DEFAULT_CAPACITY = 100;
 
     private final TimeSource time;
-    private final Ring<DeadLetterRow> deadLetters;
-    private final Ring<SkippedRow> skipped;
+    private final RingBuffer<DeadLetterRow> deadLetters;
+    private final RingBuffer<SkippedRow> skipped;
 
     /** A history of {@value #DEFAULT_CAPACITY} of each. */
     public MessageHistory(TimeSource time) {
@@ -28,8 +28,8 @@ public final class MessageHistory implements MessageObserver {
 
     public MessageHistory(TimeSource time, int capacity) {
         this.time = time;
-        this.deadLetters = new Ring<>(capacity, "dead letter");
-        this.skipped = new Ring<>(capacity, "gap");
+        this.deadLetters = new RingBuffer<>(capacity, "dead letter");
+        this.skipped = new RingBuffer<>(capacity, "gap");
     }
 
     @Override

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Messages between instances, in {@link CoordinationReport}. The id of a message is its process, a number sign, and its number.
  *
- * @param clock the number of messages that subscribers got from each process
+ * @param clock the number of messages that subscribers have received from each process
  * @param heldBack messages that wait for earlier ones
  * @param deadLetters latest first
  * @param skipped messages that subscribers of this instance have missed, latest first
@@ -48,8 +48,8 @@ public record MessagesReport(
     /**
      * Another process.
      *
-     * @param waitedFor whether messages are kept for it: false if it was silent or behind for too long
-     * @param undelivered messages of this process that its subscribers have not got yet
+     * @param waitedFor whether messages are kept for it: false if it was unreachable or behind for too long
+     * @param undelivered messages of this process that its subscribers have not received yet
      */
     public record MemberRow(String process, boolean linked, boolean waitedFor, long undelivered, long unhandled) {
 
@@ -66,7 +66,7 @@ public record MessagesReport(
     /**
      * A subscriber.
      *
-     * @param running messages that it handles, or will get again
+     * @param running messages that it is handling or will retry
      * @param attempt the highest attempt of the running messages
      */
     public record SubscriberRow(String name, String topic, int waiting, int running, int attempt) {
@@ -84,7 +84,7 @@ public record MessagesReport(
     /**
      * A message that waits for an earlier one.
      *
-     * @param since for how long messages of its sender have waited
+     * @param since how long messages of its sender have waited
      */
     public record HeldBackRow(
             String message, String waitsFor, @IsoText Duration since) {
@@ -114,7 +114,7 @@ public record MessagesReport(
                     letter.topic(),
                     letter.id().toString(),
                     letter.attempts(),
-                    Words.of(letter.cause()),
+                    ReportText.of(letter.cause()),
                     at);
         }
     }

@@ -1,5 +1,6 @@
 package io.coordination.spring.actuate;
 
+import io.coordination.causal.MessagesStatus.SubscriberProgress;
 import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.causal.MessagesStatus;
 import io.coordination.causal.MessagesStatus.MemberProgress;
@@ -12,7 +13,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Reports the messages of this instance. Safe for any thread; asks no other instance. */
+/** Reports the messages of this instance. Safe for any thread; sends no requests. */
 public final class MessagesView {
 
     private final CrossInstanceSynchronizer synchronizer;
@@ -25,38 +26,42 @@ public final class MessagesView {
     }
 
     /** @param name of a topic or subscriber; null for all */
-    MessagesReport report(@Nullable String name, int most) {
+    MessagesReport report(@Nullable String name, int maximum) {
         MessagesStatus status = synchronizer.status();
         List<DeadLetterRow> deadLetters = history == null ? List.of() : history.deadLetters();
         List<SkippedRow> skipped = history == null ? List.of() : history.skipped();
         return new MessagesReport(
                 status.process().toString(),
-                Words.of(status.state()),
+                ReportText.of(status.state()),
                 status.clock().entries(),
                 MessagesReport.Now.of(status),
-                status.members().stream().map(MemberRow::of).limit(most).toList(),
+                status.members().stream().map(MemberRow::of).limit(maximum).toList(),
                 status.subscribers().stream()
                         .filter(subscriber -> isNamed(name, subscriber.name(), subscriber.topic()))
                         .map(SubscriberRow::of)
-                        .limit(most)
+                        .limit(maximum)
                         .toList(),
-                status.heldBack().stream().map(HeldBackRow::of).limit(most).toList(),
+                status.heldBack().stream().map(HeldBackRow::of).limit(maximum).toList(),
                 deadLetters.stream()
                         .filter(letter -> isNamed(name, letter.subscriber(), letter.topic()))
-                        .limit(most)
+                        .limit(maximum)
                         .toList(),
-                skipped.stream().limit(most).toList());
+                skipped.stream().limit(maximum).toList());
+    }
+
+    List<SubscriberProgress> subscribers() {
+        return synchronizer.status().subscribers();
     }
 
     /** The state, with an explanation. */
-    String inWords() {
+    String describeState() {
         MessagesStatus status = synchronizer.status();
-        String state = Words.of(status.state());
+        String state = ReportText.of(status.state());
         return switch (status.state()) {
-            case JOINING -> state + ": it looks for a point at which to begin; subscribers are given nothing yet";
+            case JOINING -> state + ": it is finding its starting position, and delivers no messages yet";
             case RESYNCING ->
                 state
-                        + ": it has missed messages that are no longer kept, and takes over the state of another instance";
+                        + ": it has missed messages that are no longer kept, and is copying the state of another instance";
             case JOINED -> state + leftBehind(status);
             case NEW, CLOSED -> state;
         };
@@ -68,7 +73,7 @@ public final class MessagesView {
                 .map(MemberProgress::process)
                 .map(Object::toString)
                 .collect(Collectors.joining(", "));
-        return behind.isEmpty() ? "" : "; went on without " + behind + ", which was silent or behind for too long";
+        return behind.isEmpty() ? "" : "; no longer waits for " + behind + ", which was unreachable or behind for too long";
     }
 
     static boolean isNamed(@Nullable String name, String subscriber, String topic) {

@@ -10,7 +10,7 @@ public final class OperationHistory implements OperationObserver {
 
     private static final int DEFAULT_CAPACITY = 256;
 
-    private final Ring<EndedRow> operations;
+    private final RingBuffer<EndedRow> operations;
 
     /** A history of {@value #DEFAULT_CAPACITY} operations. */
     public OperationHistory() {
@@ -18,7 +18,7 @@ public final class OperationHistory implements OperationObserver {
     }
 
     public OperationHistory(int capacity) {
-        operations = new Ring<>(capacity, "operation");
+        operations = new RingBuffer<>(capacity, "operation");
     }
 
     @Override

@@ -30,14 +30,14 @@ public record OperationsReport(
      * Current numbers.
      *
      * @param waiting for other operations that have to end first
-     * @param abandoned bodies that did not end although their time was up
+     * @param abandoned operations that keep running after a timeout or cancellation
      */
     public record Now(Map<String, Integer> queued, int waiting, int running, int abandoned, int queueRemaining) {
 
         static Now of(OperationCounts counts) {
             Map<String, Integer> queued = new LinkedHashMap<>();
             for (Priority priority : Priority.values()) {
-                queued.put(Words.of(priority), counts.queued().getOrDefault(priority, 0));
+                queued.put(ReportText.of(priority), counts.queued().getOrDefault(priority, 0));
             }
             return new Now(queued, counts.waiting(), counts.running(), counts.abandoned(), counts.remaining());
         }
@@ -49,7 +49,7 @@ public record OperationsReport(
         static Totals of(OperationTotals totals) {
             Map<String, Long> ended = new LinkedHashMap<>();
             for (OperationOutcome outcome : OperationOutcome.values()) {
-                ended.put(Words.of(outcome), totals.ended(outcome));
+                ended.put(ReportText.of(outcome), totals.ended(outcome));
             }
             return new Totals(ended, totals.rejected(), totals.rollbacks(), totals.failedRollbacks(), totals.stalls());
         }
@@ -59,8 +59,8 @@ public record OperationsReport(
      * A current operation.
      *
      * @param priority the effective one
-     * @param waited from the submission to the turn, or until now
-     * @param ran since the turn
+     * @param waited from the submission to the start, or until now
+     * @param ran since the start
      * @param thread of the body; absent if it does not run
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -81,8 +81,8 @@ public record OperationsReport(
                     status.id(),
                     status.name(),
                     status.key(),
-                    Words.of(status.priority()),
-                    Words.of(status.state()),
+                    ReportText.of(status.priority()),
+                    ReportText.of(status.state()),
                     status.submittedAt(),
                     status.waited(),
                     status.ran(),
@@ -94,11 +94,11 @@ public record OperationsReport(
     /**
      * An ended operation.
      *
-     * @param waited from the submission to the turn, or to the end without a turn
-     * @param ran from the turn to the end of its body
+     * @param waited from the submission to the start, or to the end if it never started
+     * @param ran from the start to the end of its body
      * @param failure absent if it succeeded
-     * @param rollbacks the first {@value #MOST_ROLLBACKS}
-     * @param within id of the operation in whose turn it ran; absent if it had its own turn
+     * @param rollbacks the first {@value #MAX_ROLLBACKS}
+     * @param within id of the enclosing operation; absent if it was not nested
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record EndedRow(
@@ -115,26 +115,26 @@ public record OperationsReport(
             @Nullable String within,
             @IsoText Instant endedAt) {
 
-        static final int MOST_ROLLBACKS = 20;
+        static final int MAX_ROLLBACKS = 20;
 
         static EndedRow of(OperationReport report) {
             return new EndedRow(
                     report.id(),
                     report.name(),
-                    Words.of(report.priority()),
-                    Words.of(report.outcome()),
-                    Words.of(report.body()),
+                    ReportText.of(report.priority()),
+                    ReportText.of(report.outcome()),
+                    ReportText.of(report.body()),
                     report.attempts(),
                     report.waited(),
                     report.ran(),
-                    Words.of(report.failure()),
+                    ReportText.of(report.failure()),
                     report.rollbacks().isEmpty() ? List.of() : rows(report.rollbacks()),
                     report.within(),
                     report.endedAt());
         }
 
         private static List<RollbackRow> rows(List<RollbackReport> rollbacks) {
-            return rollbacks.stream().limit(MOST_ROLLBACKS).map(RollbackRow::of).toList();
+            return rollbacks.stream().limit(MAX_ROLLBACKS).map(RollbackRow::of).toList();
         }
     }
 
@@ -159,14 +159,14 @@ public record OperationsReport(
                     rollback.attempts(),
                     rollback.took(),
                     rollback.timedOut(),
-                    Words.of(rollback.failure()));
+                    ReportText.of(rollback.failure()));
         }
     }
 
     /**
      * Statistics over the operations of one name in the history.
      *
-     * @param meanWaited mean time from the submission to the turn
+     * @param meanWaited mean time from the submission to the start
      */
     public record TimesRow(
             String name,
@@ -177,7 +177,7 @@ public record OperationsReport(
             @IsoText Duration p95,
             @IsoText Duration max) {
 
-        /** Operations whose body never began do not count. */
+        /** Operations that never started do not count. */
         static List<TimesRow> of(List<EndedRow> operations) {
             Map<String, List<EndedRow>> byName = operations.stream()
                     .filter(operation -> operation.attempts() > 0)

@@ -6,7 +6,7 @@ import org.springframework.boot.actuate.audit.listener.AuditApplicationEvent;
 import org.springframework.boot.actuate.endpoint.SecurityContext;
 import org.springframework.context.ApplicationEventPublisher;
 
-/** The person who gives an order through Actuator. All audit events are published here, on the thread that carries out the order. */
+/** The user who requests an action through Actuator. All audit events are published here, on the thread that runs the action. */
 public record Operator(String name) implements SecurityContext {
 
     public static Operator of(SecurityContext security) {
@@ -14,8 +14,8 @@ public record Operator(String name) implements SecurityContext {
         return new Operator(principal == null ? "anonymous" : principal.getName());
     }
 
-    public void audit(ApplicationEventPublisher events, String type, Map<String, Object> order) {
-        events.publishEvent(new AuditApplicationEvent(name, type, order));
+    public void audit(ApplicationEventPublisher events, String type, Map<String, Object> data) {
+        events.publishEvent(new AuditApplicationEvent(name, type, data));
     }
 
     @Override

@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The other instances, in {@link CoordinationReport}.
  *
- * @param state {@code ready}; {@code recovering}: its vote does not count yet; {@code superseded}: a newer process of its node runs; absent if another store
- *     arbitrates
- * @param refusals reasons of voters, by node id
+ * @param state {@code ready}; {@code recovering}: it does not vote yet; {@code superseded}: a newer process has its node id; absent if locks are in
+ *     another store
+ * @param refusals why voters refuse the requests of this instance, by node id
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record PeerReport(
@@ -29,7 +29,7 @@ public record PeerReport(
      * @param process the last linked process; absent if there was none
      * @param address absent if it opens the link itself
      * @param clockDifference how far its clock is ahead, with an error of half a round trip
-     * @param sameGroup whether it has the same voters and times; absent while unknown
+     * @param sameGroup whether it has the same voters and timing settings; absent while unknown
      * @param problem why it is not linked
      * @param way {@code direct} or {@code store}; absent while it is not linked
      * @param detour why the link goes through the store
@@ -47,7 +47,7 @@ public record PeerReport(
             @Nullable String way,
             @Nullable String detour) {
 
-        /** Without a way. */
+        /** A row without {@code way} and {@code detour}. */
         public MemberRow(
                 String node,
                 @Nullable String process,
@@ -65,7 +65,7 @@ public record PeerReport(
             return new MemberRow(
                     member.node(),
                     member.process() == null ? null : member.process().toString(),
-                    Words.of(member.state()),
+                    ReportText.of(member.state()),
                     member.address(),
                     member.roundTrip(),
                     member.clockDifference(),

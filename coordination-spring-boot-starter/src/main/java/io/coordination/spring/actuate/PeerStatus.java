@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Reports the links to other instances and the vote. Safe for any thread; asks no other instance. */
+/** Reports the links to other instances and the state of voting. Safe for any thread; sends no requests. */
 public final class PeerStatus {
 
     private final String node;
@@ -54,13 +54,13 @@ public final class PeerStatus {
         this.keepsTokens = false;
     }
 
-    /** Why this instance finds no others in the store; null if it does, or they are listed. */
+    /** Why discovery through the store fails; null if it works, or if the instances are listed. */
     @Nullable
     String problem() {
         return discovery == null ? null : discovery.problem();
     }
 
-    /** The registered copies that cannot be reached; empty if the instances are listed. */
+    /** The registered instances that cannot be reached; empty if the instances are listed. */
     List<Member> unreachable() {
         return discovery == null ? List.of() : discovery.unreachable();
     }
@@ -68,29 +68,29 @@ public final class PeerStatus {
     PeerReport report() {
         return new PeerReport(
                 cluster,
-                store == null ? null : Words.of(store.state()),
+                store == null ? null : ReportText.of(store.state()),
                 voters,
                 channel.members().stream().map(PeerReport.MemberRow::of).toList(),
                 store == null ? Map.of() : store.refusals());
     }
 
-    /** Whether a majority of the instances grants leases. */
-    boolean arbitrates() {
+    /** Whether locks are granted by a majority of the voters. */
+    boolean isLockStore() {
         return store != null;
     }
 
-    /** {@return ready if another store arbitrates} */
+    /** {@return ready if locks are in another store} */
     public PeerState state() {
         return store == null ? PeerState.READY : store.state();
     }
 
-    /** Includes this instance if it has a vote. */
+    /** Includes this instance if it is a voter. */
     private int votersUp() {
-        return voters.size() - silentVoters().size();
+        return voters.size() - unreachableVoters().size();
     }
 
     /** Voters without a link. */
-    private List<String> silentVoters() {
+    private List<String> unreachableVoters() {
         List<String> up = channel.members().stream()
                 .filter(member -> member.state() == MemberState.UP && !Boolean.FALSE.equals(member.sameGroup()))
                 .map(Member::node)
@@ -100,27 +100,27 @@ public final class PeerStatus {
                 .toList();
     }
 
-    /** Why no majority can be asked, with the known reasons for missing links. */
-    String withoutQuorum() {
-        List<String> silent = silentVoters();
+    /** Names the unreachable voters, with the known reasons. */
+    String describeMissingQuorum() {
+        List<String> missing = unreachableVoters();
         String reasons = channel.members().stream()
-                .filter(member -> silent.contains(member.node()) && member.problem() != null)
+                .filter(member -> missing.contains(member.node()) && member.problem() != null)
                 .map(member -> " " + member.node() + ": " + member.problem())
                 .collect(Collectors.joining());
-        return "Locks are not obtained: " + quorum + " of " + voters.size() + " voters have to agree, and only "
-                + votersUp() + " can be asked. Silent: " + String.join(", ", silent) + "." + reasons;
+        return node + " cannot acquire locks: " + quorum + " of " + voters.size() + " voters must agree, but it reaches only "
+                + votersUp() + ". Unreachable: " + String.join(", ", missing) + "." + reasons;
     }
 
-    /** {@return whether there are links to a majority of the voters; true if another store arbitrates} */
+    /** {@return whether there are links to a majority of the voters; true if locks are in another store} */
     public boolean hasQuorum() {
         return store == null || votersUp() >= quorum;
     }
 
-    String votersUpInWords() {
+    String describeVotersUp() {
         return votersUp() + " of " + voters.size();
     }
 
-    /** Why tokens still rise after a restart of all voters. */
+    /** What keeps tokens increasing after a restart of all voters. */
     String tokensRiseBy() {
         return keepsTokens ? "data directory" : "wall clocks";
     }

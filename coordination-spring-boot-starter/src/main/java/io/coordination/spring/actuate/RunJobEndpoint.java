@@ -11,7 +11,7 @@ import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.context.ApplicationEventPublisher;
 
 /**
- * Runs a scheduled job on this instance, by order of an operator. Each accepted order is logged and published as an audit event of type
+ * Lets an operator run a scheduled job on this instance. Each accepted request is logged and published as an audit event of type
  * {@value #AUDIT_TYPE}. Safe for any thread.
  */
 @Endpoint(id = "runjob", defaultAccess = Access.NONE)
@@ -29,10 +29,10 @@ public final class RunJobEndpoint {
         this.events = events;
     }
 
-    /** The result of the order. */
+    /** The result of the request. */
     public record Requested(boolean requested, String outcome) {}
 
-    /** Asks for one run outside of the schedules, and does not wait for it. */
+    /** Requests one run outside of the schedules, and does not wait for it. */
     @WriteOperation
     public Requested run(String name, SecurityContext security) {
         try {
@@ -40,13 +40,13 @@ public final class RunJobEndpoint {
         } catch (IllegalArgumentException unknown) {
             return new Requested(
                     false,
-                    "This instance has no job of this name. Check the name, or ask an instance that has the job.");
+                    "This instance has no job of this name. Check the name, or call an instance that has the job.");
         }
         Operator operator = Operator.of(security);
-        log.warn("A run of the job {} was requested by order of {}.", name, operator.name());
+        log.warn("A run of the job {} was requested by {}.", name, operator.name());
         operator.audit(events, AUDIT_TYPE, Map.of("name", name));
         return new Requested(
                 true,
-                "The run is requested. It begins when no other run is going on. The history will have its outcome.");
+                "The run is requested. It starts when no other run is in progress. The job's history will show its outcome.");
     }
 }

@@ -40,7 +40,7 @@ final class SharedQuery<T> {
     private final Executor thread = Workers.onDemand("coordination-report");
     private volatile Reading<T> latest;
 
-    /** Belongs to the query that runs, and tells whether it has ended in time. Null while none runs. */
+    /** Completes with true if the running query ends in time. Null while no query runs. */
     private @Nullable CompletableFuture<Boolean> running;
 
     /**
@@ -58,7 +58,7 @@ final class SharedQuery<T> {
 
     /** Blocks for 2 s at most. */
     Reading<T> read() {
-        return runningQuery().join() ? latest : latest.withProblem(Words.noAnswerWithin(source, TIMEOUT));
+        return runningQuery().join() ? latest : latest.withProblem(ReportText.timedOut(source, TIMEOUT));
     }
 
     private CompletableFuture<Boolean> runningQuery() {
@@ -74,7 +74,7 @@ final class SharedQuery<T> {
                 latest = new Reading<>(query.get(), Instant.EPOCH.plus(time.micros(), ChronoUnit.MICROS), null);
             } catch (RuntimeException failure) {
                 log.debug("The {} could not be read for a report.", source, failure);
-                latest = latest.withProblem(Words.failedCall(source, failure, hideData));
+                latest = latest.withProblem(ReportText.failedCall(source, failure, hideData));
             } finally {
                 synchronized (this) {
                     running = null;

@@ -35,7 +35,7 @@ public record StateRow(
 
         static RequestRow of(TransitionRecord<?> request) {
             return new RequestRow(
-                    Words.of(request.status()),
+                    ReportText.of(request.status()),
                     String.valueOf(request.from()),
                     request.to() == null ? null : request.to().toString(),
                     request.event(),
@@ -46,7 +46,7 @@ public record StateRow(
         }
     }
 
-    static StateRow of(AtomicStateManager<?, ?> manager, int most) {
+    static StateRow of(AtomicStateManager<?, ?> manager, int maximum) {
         List<RequestRow> history = new ArrayList<>();
         manager.history().forEach(request -> history.add(RequestRow.of(request)));
         Collections.reverse(history);
@@ -55,7 +55,7 @@ public record StateRow(
                 manager.definition().name(),
                 String.valueOf(manager.state()),
                 manager.version(),
-                List.copyOf(history.subList(0, Math.min(most, history.size()))),
+                List.copyOf(history.subList(0, Math.min(maximum, history.size()))),
                 manager.definition().toMermaid());
     }
 }

@@ -19,22 +19,22 @@ public final class StatesView {
     }
 
     /** @param name of a state manager or its definition; null for all */
-    List<StateRow> states(@Nullable String name, int most) {
+    List<StateRow> states(@Nullable String name, int maximum) {
         return managers.get().stream()
                 .filter(each -> name == null
                         || each.name().equals(name)
                         || each.definition().name().equals(name))
-                .limit(most)
-                .map(each -> StateRow.of(each, most))
+                .limit(maximum)
+                .map(each -> StateRow.of(each, maximum))
                 .toList();
     }
 
-    List<ConnectionRow> connections(@Nullable String name, int most) {
+    List<ConnectionRow> connections(@Nullable String name, int maximum) {
         return connections == null
                 ? List.of()
                 : connections.connections().stream()
                         .filter(each -> name == null || each.name().equals(name))
-                        .limit(most)
+                        .limit(maximum)
                         .map(ConnectionRow::of)
                         .toList();
     }

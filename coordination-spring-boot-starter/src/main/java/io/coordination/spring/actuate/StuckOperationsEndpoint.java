@@ -18,8 +18,8 @@ import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.context.ApplicationEventPublisher;
 
 /**
- * Lists, retries and resolves the stuck durable operations of all instances, by order of an operator. A caller waits for 8 s at most, and the order then
- * goes on in the background. Each change is logged and published as an audit event of type {@value #RETRY_AUDIT_TYPE} or
+ * Lets an operator list, retry and resolve the stuck durable operations of all instances. A caller waits for 8 s at maximum, and the action then
+ * continues in the background. Each change is logged and published as an audit event of type {@value #RETRY_AUDIT_TYPE} or
  * {@value #RESOLVE_AUDIT_TYPE}. A failure of the database becomes the outcome. Safe for any thread.
  */
 @Endpoint(id = "stuckoperations", defaultAccess = Access.NONE)
@@ -31,7 +31,7 @@ public final class StuckOperationsEndpoint {
     private static final Logger log = SanitizingLogger.named("io.coordination.operation");
 
     private static final String NOT_IN_USE =
-            "This instance has no durable operation, so it does not read the journal. Ask an instance that has one.";
+            "This instance has no durable operation, so it does not read the journal. Call an instance that has one.";
 
     private final DurableOperations operations;
     private final ApplicationEventPublisher events;
@@ -56,9 +56,9 @@ public final class StuckOperationsEndpoint {
             @Nullable List<StuckRow> stuck, @Nullable String problem) {}
 
     /**
-     * The result of an order.
+     * The result of an action.
      *
-     * @param done false also if the order is still running
+     * @param done false also if the action is still running
      */
     public record Result(boolean done, String outcome) {}
 
@@ -80,14 +80,14 @@ public final class StuckOperationsEndpoint {
     }
 
     /**
-     * Makes the next try of the rollback due, and does not wait for it.
+     * Makes the next attempt of the rollback due, and does not wait for it.
      *
      * @param id of a row of the list
      */
     @WriteOperation
     public Result retry(String id, SecurityContext security) {
         Operator operator = Operator.of(security);
-        return order(() -> {
+        return change(() -> {
             if (!operations.retry(id)) {
                 return new Result(
                         false, "No stuck operation has this id, or it has just changed. Read the list again.");
@@ -105,7 +105,7 @@ public final class StuckOperationsEndpoint {
     @DeleteOperation
     public Result resolve(String id, SecurityContext security) {
         Operator operator = Operator.of(security);
-        return order(() -> {
+        return change(() -> {
             if (!operations.resolve(id)) {
                 return new Result(
                         false,
@@ -116,14 +116,14 @@ public final class StuckOperationsEndpoint {
         });
     }
 
-    private Result order(Supplier<Result> order) {
+    private Result change(Supplier<Result> action) {
         return operations.isInUse()
-                ? calls.change(order, problem -> new Result(false, problem))
+                ? calls.change(action, problem -> new Result(false, problem))
                 : new Result(false, NOT_IN_USE);
     }
 
     private void audit(String id, String verb, String type, Operator operator) {
-        log.warn("The stuck operation {} was {} by order of {}.", id, verb, operator.name());
+        log.warn("The stuck operation {} was {} at the request of {}.", id, verb, operator.name());
         operator.audit(events, type, Map.of("id", id));
     }
 }

@@ -6,7 +6,7 @@ import io.coordination.lock.ThreadedLeaseStore;
 import io.coordination.spring.actuate.Boot3HealthIndicator;
 import io.coordination.spring.actuate.CoordinationHealthIndicator;
 import io.coordination.spring.actuate.CoordinationNode;
-import io.coordination.spring.actuate.HealthCheck;
+import io.coordination.spring.actuate.Diagnosis;
 import io.coordination.spring.actuate.MessagesView;
 import io.coordination.spring.actuate.OperationsView;
 import io.coordination.spring.actuate.PeerStatus;
@@ -30,22 +30,15 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 import org.springframework.core.type.AnnotationMetadata;
 
-/** Auto-configuration for the coordination health indicator. */
+/** The health indicator, for Spring Boot 3 and 4. */
 @AutoConfiguration(after = CoordinationAutoConfiguration.class)
 @ConditionalOnBean(DistributedLockManager.class)
 public final class CoordinationHealthAutoConfiguration {
 
     static final String BEAN = "coordinationHealthIndicator";
 
-    private static HealthCheck check(BeanFactory beans) {
-        return new HealthCheck(
-                beans.getBean(CoordinationNode.class),
-                beans.getBean(DistributedLockManager.class),
-                beans.getBeanProvider(ThreadedLeaseStore.class).getIfUnique(),
-                beans.getBeanProvider(PeerStatus.class).getIfAvailable(),
-                beans.getBeanProvider(OperationsView.class).getIfAvailable(),
-                beans.getBeanProvider(MessagesView.class).getIfAvailable(),
-                beans.getBeanProvider(InstanceCoordinator.class).getIfUnique());
+    private static Diagnosis diagnosis(BeanFactory beans) {
+        return Diagnosis.of(beans, beans.getBean(CoordinationProperties.class).page().slow());
     }
 
     @Configuration(proxyBeanMethods = false)
@@ -56,7 +49,7 @@ public final class CoordinationHealthAutoConfiguration {
         @Bean
         @ConditionalOnMissingBean(name = BEAN)
         CoordinationHealthIndicator coordinationHealthIndicator(BeanFactory beans) {
-            return new CoordinationHealthIndicator(check(beans));
+            return new CoordinationHealthIndicator(diagnosis(beans));
         }
     }
 
@@ -69,7 +62,7 @@ public final class CoordinationHealthAutoConfiguration {
 
         @Bean
         Object coordinationHealthIndicator(BeanFactory beans) {
-            return Boot3HealthIndicator.of(check(beans));
+            return Boot3HealthIndicator.of(diagnosis(beans));
         }
 
         /**

@@ -1,5 +1,10 @@
 package io.coordination.spring.autoconfigure;
 
+import io.coordination.spring.actuate.LockHistory;
+import io.coordination.spring.page.ActivityCounters;
+import io.coordination.spring.page.ActivitySampler;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import io.coordination.channel.Channel;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.spring.message.JsonLibrary;
@@ -20,7 +25,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 
 /** The page about all instances, if the application exposes it. */
-@AutoConfiguration(after = CoordinationAutoConfiguration.class)
+@AutoConfiguration(after = {CoordinationAutoConfiguration.class, CoordinationEndpointAutoConfiguration.class})
 @ConditionalOnClass({Endpoint.class, ConditionalOnAvailableEndpoint.class})
 @ConditionalOnSingleCandidate(DistributedLockManager.class)
 @ConditionalOnAvailableEndpoint(endpoint = CoordinationPageEndpoint.class, exposure = EndpointExposure.WEB)
@@ -35,6 +40,26 @@ public final class CoordinationPageAutoConfiguration {
     @ConditionalOnJson({JsonLibrary.JACKSON_3, JsonLibrary.JACKSON_2})
     Timeline coordinationTimeline(CoordinationProperties properties, TimeSource time) {
         return new Timeline(properties.page(), time);
+    }
+
+    /** The page shares this history with the endpoint {@code coordination}, which may be off. */
+    @Bean
+    @ConditionalOnMissingBean
+    @ConditionalOnJson({JsonLibrary.JACKSON_3, JsonLibrary.JACKSON_2})
+    LockHistory coordinationLockHistory() {
+        return new LockHistory();
+    }
+
+    @Bean
+    @ConditionalOnJson({JsonLibrary.JACKSON_3, JsonLibrary.JACKSON_2})
+    ActivityCounters coordinationActivityCounters() {
+        return new ActivityCounters();
+    }
+
+    @Bean
+    @ConditionalOnJson({JsonLibrary.JACKSON_3, JsonLibrary.JACKSON_2})
+    ActivitySampler coordinationActivitySampler(ActivityCounters counters, BeanFactory beans, OwnProcess own) {
+        return new ActivitySampler(counters, beans, own.time(), own.scheduler());
     }
 
     @Bean

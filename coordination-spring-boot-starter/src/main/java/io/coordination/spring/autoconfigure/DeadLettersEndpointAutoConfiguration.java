@@ -3,7 +3,7 @@ package io.coordination.spring.autoconfigure;
 import io.coordination.causal.KeptDeadLetters;
 import io.coordination.durable.DurableListeners;
 import io.coordination.spring.actuate.DeadLettersEndpoint;
-import io.coordination.spring.actuate.DurableOrders;
+import io.coordination.spring.actuate.DurableActions;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
@@ -34,6 +34,6 @@ public final class DeadLettersEndpointAutoConfiguration {
                 events,
                 listeners == null
                         ? null
-                        : new DurableOrders(listeners, events, properties.page().hideData()));
+                        : new DurableActions(listeners, events, properties.page().hideData()));
     }
 }

@@ -1,7 +1,7 @@
 package io.coordination.spring.autoconfigure;
 
 import io.coordination.durable.DurableListeners;
-import io.coordination.spring.actuate.DurableOrders;
+import io.coordination.spring.actuate.DurableActions;
 import io.coordination.spring.actuate.RetireListenerEndpoint;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
@@ -24,6 +24,6 @@ public final class RetireListenerEndpointAutoConfiguration {
     RetireListenerEndpoint coordinationRetireListenerEndpoint(
             DurableListeners listeners, ApplicationEventPublisher events, CoordinationProperties properties) {
         return new RetireListenerEndpoint(
-                new DurableOrders(listeners, events, properties.page().hideData()));
+                new DurableActions(listeners, events, properties.page().hideData()));
     }
 }

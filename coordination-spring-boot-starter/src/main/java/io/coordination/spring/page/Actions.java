@@ -12,7 +12,7 @@ import io.coordination.operation.RollbackReport;
 import io.coordination.runtime.LogText;
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.spring.actuate.DeadLettersEndpoint;
-import io.coordination.spring.actuate.DurableOrders;
+import io.coordination.spring.actuate.DurableActions;
 import io.coordination.spring.actuate.LockReleaseEndpoint;
 import io.coordination.spring.actuate.Operator;
 import io.coordination.spring.actuate.RunJobEndpoint;
@@ -27,9 +27,9 @@ import org.slf4j.Logger;
 import org.springframework.context.ApplicationContext;
 
 /**
- * Carries out the orders of operators at this instance.
+ * Runs the actions of operators on this instance.
  *
- * @param token only readers of the page know it, so another site cannot forge an order; null if actions are off
+ * @param token only readers of the page know it, so another site cannot forge a request; null if actions are off
  * @param durable null without a durable topic
  * @param stuck null if the application has excluded durable operations
  * @param jobs null if the application has excluded jobs
@@ -40,7 +40,7 @@ record Actions(
         Timeline timeline,
         PageSettings settings,
         @Nullable String token,
-        @Nullable DurableOrders durable,
+        @Nullable DurableActions durable,
         @Nullable StuckOperationsEndpoint stuck,
         @Nullable RunJobEndpoint jobs) {
     static final String HOW_TO_ENABLE =
@@ -50,19 +50,19 @@ record Actions(
     private static final Logger log = SanitizingLogger.named("io.coordination.page");
     private static final String UNKNOWN = "Refused: there is no such action.";
 
-    /** Returns the outcome, for people. */
+    /** Returns the outcome as a text for the operator. */
     String run(Action action, String user) {
         if (token == null) {
-            return "Refused: actions are off at this instance. " + HOW_TO_ENABLE;
+            return "Refused: actions are off on this instance. " + HOW_TO_ENABLE;
         }
         if (!MessageDigest.isEqual(
                 token.getBytes(StandardCharsets.UTF_8), action.token().getBytes(StandardCharsets.UTF_8))) {
-            return "Refused: the order is not from the present page. Load it again.";
+            return "Refused: the request is not from the current page. Reload the page.";
         }
-        String order = LogText.of(
-                user + " ordered " + action.action() + " of " + action.target().replace(Action.SEPARATOR, " ") + ".");
-        log.warn("{}", order);
-        timeline.add(order);
+        String entry = LogText.of(
+                user + " requested " + action.action() + " of " + action.target().replace(Action.SEPARATOR, " ") + ".");
+        log.warn("{}", entry);
+        timeline.add(entry);
         Operator operator = new Operator(user);
         operator.audit(beans, "COORDINATION_ACTION", Map.of("action", action.action(), "target", action.target()));
         return switch (action.action()) {
@@ -72,7 +72,7 @@ record Actions(
                 new DeadLettersEndpoint(beans.getBean(KeptDeadLetters.class), beans, durable)
                         .giveAgain(action.target(), null, operator)
                         .outcome();
-            case Action.UNDO_AGAIN -> undoAgain(Long.parseLong(action.target()));
+            case Action.UNDO_AGAIN -> retryRollback(Long.parseLong(action.target()));
             case Action.RETRY_ROLLBACK ->
                 stuck == null ? UNKNOWN : stuck.retry(action.target(), operator).outcome();
             case Action.RESOLVE ->
@@ -85,24 +85,24 @@ record Actions(
         };
     }
 
-    private static String runDurable(Action action, DurableOrders orders, Operator operator) {
+    private static String runDurable(Action action, DurableActions durable, Operator operator) {
         String target = action.target();
         int separator = target.indexOf(Action.SEPARATOR);
         String subject = target.substring(0, Math.max(0, separator));
         String listener = target.substring(separator + 1);
         return switch (action.action()) {
             case Action.REDELIVER ->
-                orders.redeliver(listener, subject, operator).outcome();
+                durable.redeliver(listener, subject, operator).outcome();
             case Action.REDELIVER_ALL ->
-                orders.redeliver(target, null, operator).outcome();
-            case Action.DISCARD -> orders.discard(listener, subject, operator).outcome();
-            case Action.DISCARD_ALL -> orders.discard(target, null, operator).outcome();
-            case Action.RETIRE -> orders.retire(subject, listener, operator).outcome();
+                durable.redeliver(target, null, operator).outcome();
+            case Action.DISCARD -> durable.discard(listener, subject, operator).outcome();
+            case Action.DISCARD_ALL -> durable.discard(target, null, operator).outcome();
+            case Action.RETIRE -> durable.retire(subject, listener, operator).outcome();
             default -> UNKNOWN;
         };
     }
 
-    /** By its token: a page that is some seconds old must not end the lease of the next holder. */
+    /** Finds the lease by its token, because a page that is a few seconds old must not end the lease of the next holder. */
     private String release(String nameAndToken, Operator operator) {
         List<Resource> found = locks.locks().stream()
                 .filter(lock -> lock.held() != null
@@ -112,7 +112,7 @@ record Actions(
                 .toList();
         if (found.size() != 1) {
             return found.isEmpty()
-                    ? "That lease has ended already."
+                    ? "That lease has already ended."
                     : "Refused: several leases have this token. Use /actuator/lockrelease.";
         }
         return new LockReleaseEndpoint(
@@ -125,22 +125,22 @@ record Actions(
 
     private String stepDown(String group) {
         Object unused = beans.getBean(InstanceCoordinator.class).stepDown(group);
-        return "The leader ends its work. Then another instance leads.";
+        return "The leader is stepping down. Another instance will be elected.";
     }
 
-    private String undoAgain(long number) {
+    private String retryRollback(long number) {
         RollbackReport report = timeline.failedRollbacks.get(number);
         Operation<?> again = report == null ? null : report.again();
         if (again == null || !timeline.failedRollbacks.remove(number, report)) {
-            return "That undo was repeated already.";
+            return "That rollback was already retried.";
         }
         try {
             Object unused = beans.getBean(AtomicOperationExecutor.class).execute(again);
-            return "It is undone.";
+            return "The rollback succeeded.";
         } catch (InterruptedException | RuntimeException failure) {
             timeline.failedRollbacks.put(number, report);
-            log.warn("The repeated rollback has failed.", failure);
-            return "The undo has failed again: " + settings.shown(failure);
+            log.warn("The retried rollback failed.", failure);
+            return "The rollback failed again: " + settings.shown(failure);
         }
     }
 }

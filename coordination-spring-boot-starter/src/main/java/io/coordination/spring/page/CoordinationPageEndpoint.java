@@ -1,12 +1,17 @@
 package io.coordination.spring.page;
 
+import io.coordination.spring.actuate.Diagnosis;
+import io.coordination.spring.actuate.LockHistory;
+import io.coordination.spring.actuate.DurableReport;
+import io.coordination.spring.actuate.DurableReport.ListenerRow;
+import java.util.stream.Collectors;
 import io.coordination.channel.Channel;
 import io.coordination.durable.DurableListeners;
 import io.coordination.job.ScheduledJobs;
 import io.coordination.journal.DurableOperations;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.runtime.SecureNonces;
-import io.coordination.spring.actuate.DurableOrders;
+import io.coordination.spring.actuate.DurableActions;
 import io.coordination.spring.actuate.DurableView;
 import io.coordination.spring.actuate.JobsView;
 import io.coordination.spring.actuate.JournalReport;
@@ -15,7 +20,7 @@ import io.coordination.spring.actuate.Operator;
 import io.coordination.spring.actuate.RunJobEndpoint;
 import io.coordination.spring.actuate.StuckOperationsEndpoint;
 import io.coordination.spring.message.JsonLibrary;
-import io.coordination.spring.page.Question.Answer;
+import io.coordination.spring.page.Request.Response;
 import io.coordination.spring.page.Snapshot.Action;
 import io.coordination.time.TimeSource;
 import java.time.Duration;
@@ -40,23 +45,24 @@ import org.springframework.context.ApplicationContext;
 
 /** Shows all instances: HTML for browsers, JSON for programs. */
 @WebEndpoint(id = CoordinationPageEndpoint.ID)
-@RegisterReflectionForBinding({Overview.class, Question.class, Answer.class})
+@RegisterReflectionForBinding({Overview.class, Request.class, Response.class})
 public final class CoordinationPageEndpoint {
     static final String ID = "coordinationpage";
 
-    private static final Duration PATIENCE = Duration.ofSeconds(1);
-    private static final Duration FOR_AN_ACTION = Duration.ofSeconds(10);
-    private static final int MOST_AWAITED = 16;
-    private static final int LONGEST_ARGUMENT = 1_024;
+    private static final Duration SNAPSHOT_TIMEOUT = Duration.ofSeconds(1);
+    private static final Duration ACTION_TIMEOUT = Duration.ofSeconds(10);
+    private static final int MAX_AWAITED = 16;
+    private static final int MAX_ARGUMENT_LENGTH = 1_024;
 
     private final String node;
     private final PageSettings settings;
-    private final Instances instances;
+    private final InstanceRequests instances;
+    private final ActivitySampler sampler;
     private final @Nullable String token;
     private final @Nullable DurableView durable;
     private final @Nullable JournalView journal;
 
-    /** Answers other instances from now on, as far as the access to this endpoint permits. */
+    /** Responds to other instances from now on, as far as the access to this endpoint permits. */
     public CoordinationPageEndpoint(
             String node,
             PageSettings settings,
@@ -68,19 +74,24 @@ public final class CoordinationPageEndpoint {
         Access access = access(beans);
         token = settings.actions() && access == Access.UNRESTRICTED ? new SecureNonces().hex() : null;
         DistributedLockManager locks = beans.getBean(DistributedLockManager.class);
+        LockHistory history = beans.getBeanProvider(LockHistory.class).getIfUnique(LockHistory::new);
+        sampler = beans.getBean(ActivitySampler.class);
         SnapshotReader own = new SnapshotReader(
                 node,
                 beans.getEnvironment().getProperty("spring.application.version", "unknown"),
                 beans,
                 settings,
-                new LockReader(node, locks, settings, timeline, beans.getBean(OpenTransactions.class)),
+                new LockReader(node, locks, settings, history, beans.getBean(OpenTransactions.class)),
+                timeline,
+                Diagnosis.of(beans, settings.slow()),
+                sampler,
                 token);
         DurableListeners listeners =
                 beans.getBeanProvider(DurableListeners.class).getIfUnique();
         durable = listeners == null
                 ? null
                 : new DurableView(listeners, beans.getBean(TimeSource.class), settings.hideData());
-        DurableOrders orders = listeners == null ? null : new DurableOrders(listeners, beans, settings.hideData());
+        DurableActions durableActions = listeners == null ? null : new DurableActions(listeners, beans, settings.hideData());
         DurableOperations operations =
                 beans.getBeanProvider(DurableOperations.class).getIfUnique();
         journal = operations == null
@@ -89,7 +100,7 @@ public final class CoordinationPageEndpoint {
         StuckOperationsEndpoint stuck =
                 operations == null ? null : new StuckOperationsEndpoint(operations, beans, settings.hideData());
         ScheduledJobs jobs = beans.getBeanProvider(ScheduledJobs.class).getIfUnique();
-        instances = new Instances(
+        instances = new InstanceRequests(
                 access == Access.NONE ? null : channel,
                 JsonLibrary.of(beans.getClassLoader()).internalCodec(),
                 own,
@@ -100,7 +111,7 @@ public final class CoordinationPageEndpoint {
                         timeline,
                         settings,
                         token,
-                        orders,
+                        durableActions,
                         stuck,
                         jobs == null ? null : new RunJobEndpoint(jobs, beans)));
         if (channel != null) {
@@ -128,27 +139,39 @@ public final class CoordinationPageEndpoint {
             @org.springframework.lang.Nullable @Nullable String job) {
         String part = bounded(Objects.toString(search, ""));
         String withHistory = bounded(Objects.toString(job, ""));
+        DurableSection listeners = durableSection();
         List<String> nodes = instances.nodes();
-        Map<String, Snapshot> answers = look(nodes, Question.look(part, Set.of()));
-        WaitGraph graph = new WaitGraph(answers, settings);
-        Set<String> awaited = graph.unexplained(MOST_AWAITED);
+        Map<String, Snapshot> snapshots = snapshots(nodes, Request.forSnapshot(part, Set.of()));
+        WaitGraph graph = new WaitGraph(snapshots, settings);
+        Set<String> awaited = graph.withoutHolderDetails(MAX_AWAITED);
         if (!awaited.isEmpty()) {
-            answers.putAll(look(graph.likelyHolders(awaited), Question.look(part, awaited)));
-            graph = new WaitGraph(answers, settings);
+            snapshots.putAll(snapshots(graph.likelyHolders(awaited), Request.forSnapshot(part, awaited)));
+            graph = new WaitGraph(snapshots, settings);
         }
-        DurableSection section =
-                durable == null ? DurableSection.EMPTY : new DurableSection(durable.report(), node, token);
         JournalReport report = journal == null ? null : journal.report();
         JournalSection operations = report == null ? null : new JournalSection(report, node, token);
-        JobSection jobs = new JobSection(JobGroup.ask(instances, answers.values(), node, withHistory));
-        return Overview.of(node, nodes, answers, graph, section, operations, jobs, settings);
+        JobSection jobs = new JobSection(JobGroup.query(instances, snapshots.values(), node, withHistory));
+        return Overview.of(node, nodes, snapshots, graph, listeners, operations, jobs, settings);
     }
 
-    private Map<String, Snapshot> look(Collection<String> nodes, Question question) {
+    /** Passes the backlogs on to the sampler, so that the chart agrees with the table. */
+    private DurableSection durableSection() {
+        if (durable == null) {
+            return DurableSection.EMPTY;
+        }
+        DurableReport report = durable.report();
+        if (report.problem() == null) {
+            sampler.updateStoredBacklogs(report.listeners().stream()
+                    .collect(Collectors.toMap(ListenerRow::topic, ListenerRow::messages, Long::sum)));
+        }
+        return new DurableSection(report, node, token);
+    }
+
+    private Map<String, Snapshot> snapshots(Collection<String> nodes, Request request) {
         Map<String, Snapshot> snapshots = new TreeMap<>();
         instances
-                .ask(nodes, question, PATIENCE)
-                .forEach((from, answer) -> snapshots.put(from, Objects.requireNonNull(answer.snapshot())));
+                .send(nodes, request, SNAPSHOT_TIMEOUT)
+                .forEach((from, response) -> snapshots.put(from, Objects.requireNonNull(response.snapshot())));
         if (token == null) {
             snapshots.replaceAll((from, snapshot) -> snapshot.withoutActions());
         }
@@ -167,19 +190,19 @@ public final class CoordinationPageEndpoint {
         if (this.token == null) {
             throw refused("Actions are off. " + Actions.HOW_TO_ENABLE);
         }
-        Action order = new Action(bounded(action), bounded(node), bounded(target), bounded(token));
-        Question question = Question.order(order, Operator.of(security).name());
-        Answer answer = instances.ask(List.of(node), question, FOR_AN_ACTION).get(node);
+        Action requested = new Action(bounded(action), bounded(node), bounded(target), bounded(token));
+        Request request = Request.forAction(requested, Operator.of(security).name());
+        Response response = instances.send(List.of(node), request, ACTION_TIMEOUT).get(node);
         return Map.of(
                 "outcome",
-                answer == null
-                        ? node + " has not answered. It may still act: watch the timeline."
-                        : String.valueOf(answer.outcome()));
+                response == null
+                        ? node + " did not respond in time. It may still run the action, which then appears under Events."
+                        : String.valueOf(response.outcome()));
     }
 
     private static String bounded(String argument) {
-        if (argument.length() > LONGEST_ARGUMENT) {
-            throw refused("An argument has at most " + LONGEST_ARGUMENT + " characters.");
+        if (argument.length() > MAX_ARGUMENT_LENGTH) {
+            throw refused("An argument must have at most " + MAX_ARGUMENT_LENGTH + " characters.");
         }
         return argument;
     }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The rows and problems of durable listeners. They are the same on all instances, so only the instance that shows the page reads them.
  *
- * @param node this instance, which also carries out the actions
+ * @param node this instance, which also runs the actions
  * @param token null if actions are off
  */
 record DurableSection(
@@ -29,6 +29,7 @@ record DurableSection(
             new DurableSection(new DurableReport(List.of(), List.of(), null, null), "", null);
 
     private static final int MAX_PROBLEMS_OF_A_KIND = 16;
+    private static final String USE_THE_ENDPOINT = "For that, " + PageText.callEndpoint("deadletters");
     private static final Duration OLD_BACKLOG = Duration.ofMinutes(5);
 
     /**
@@ -55,7 +56,7 @@ record DurableSection(
             String at,
             List<Action> actions) {}
 
-    /** Those with dead letters first, then those with the oldest backlog. */
+    /** Listeners with dead letters first, then those with the oldest backlog. */
     Stream<Listener> listeners() {
         return report.listeners().stream()
                 .sorted(Comparator.comparing((ListenerRow row) -> row.deadLetters() > 0)
@@ -129,11 +130,12 @@ record DurableSection(
         }
         return new Problem(
                 "backlog " + row.topic() + " " + row.listener(),
-                cause + "; " + row.messages() + (row.messages() == 1 ? " message waits" : " messages wait")
-                        + ", the oldest for " + Phrases.time(row.oldest().toMillis()) + ".",
+                cause + "; " + row.messages() + (row.messages() == 1 ? " message is waiting" : " messages are waiting")
+                        + ", the oldest for " + PageText.time(row.oldest().toMillis()) + ".",
                 remedy,
                 Map.of(),
-                retirement(row));
+                retirement(row),
+                canRetire(row) ? "To retire it, " + PageText.callEndpoint("retirelistener") : null);
     }
 
     private Stream<Problem> deadLetters() {
@@ -147,9 +149,10 @@ record DurableSection(
                             + (row.deadLetters() == 1 ? " stored dead letter of " : " stored dead letters of ")
                             + row.topic()
                             + oldest.map(letter -> ": " + letter.failure()).orElse("."),
-                    "Correct the cause, then redeliver the messages. Or discard them below.",
+                    "Fix the cause, then redeliver or discard the messages.",
                     oldest.map(DurableSection::details).orElse(Map.of()),
-                    action(Action.REDELIVER_ALL, row.listener()));
+                    action(Action.REDELIVER_ALL, row.listener()),
+                    USE_THE_ENDPOINT);
         });
     }
 
@@ -166,7 +169,8 @@ record DurableSection(
                             + ": " + letter.failure(),
                     "Discard them. To redeliver them, first start an instance that has the listener.",
                     details(letter),
-                    action(Action.DISCARD_ALL, letter.subscriber()));
+                    action(Action.DISCARD_ALL, letter.subscriber()),
+                    USE_THE_ENDPOINT);
         });
     }
 
@@ -187,9 +191,11 @@ record DurableSection(
     }
 
     private @Nullable Action retirement(ListenerRow row) {
-        return row.listener().isEmpty() || !row.instances().isEmpty()
-                ? null
-                : action(Action.RETIRE, row.topic(), row.listener());
+        return canRetire(row) ? action(Action.RETIRE, row.topic(), row.listener()) : null;
+    }
+
+    private static boolean canRetire(ListenerRow row) {
+        return !row.listener().isEmpty() && row.instances().isEmpty();
     }
 
     private @Nullable Action action(String action, String... target) {

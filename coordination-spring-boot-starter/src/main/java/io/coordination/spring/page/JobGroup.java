@@ -12,17 +12,17 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Instances with the same jobs. They read the same rows of the store, so only the first one is asked for a report.
+ * Instances with the same jobs. They read the same rows of the store, so only the first one is queried.
  *
- * @param report null if it has not answered
+ * @param report null if it has not responded
  */
-record JobGroup(List<Snapshot> members, @Nullable JobsReport report) {
+record JobGroup(List<Snapshot> snapshots, @Nullable JobsReport report) {
 
     /** The first instance waits for the store for 2 s. */
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     /** Blocks for 3 s at most. The instance {@code self} comes first. */
-    static List<JobGroup> ask(Instances instances, Collection<Snapshot> all, String self, String withHistory) {
+    static List<JobGroup> query(InstanceRequests instances, Collection<Snapshot> all, String self, String withHistory) {
         Collection<List<Snapshot>> groups = all.stream()
                 .filter(snapshot -> snapshot.jobGroup() != null)
                 .sorted(Comparator.comparing(snapshot -> !snapshot.node().equals(self)))
@@ -31,18 +31,18 @@ record JobGroup(List<Snapshot> members, @Nullable JobsReport report) {
                         LinkedHashMap::new,
                         Collectors.toList()))
                 .values();
-        Map<String, Question.Answer> answers = instances.ask(
-                groups.stream().map(members -> members.get(0).node()).toList(), Question.jobs(withHistory), TIMEOUT);
+        Map<String, Request.Response> responses = instances.send(
+                groups.stream().map(snapshots -> snapshots.get(0).node()).toList(), Request.forJobs(withHistory), TIMEOUT);
         return groups.stream()
-                .map(members -> {
-                    Question.Answer answer = answers.get(members.get(0).node());
-                    return new JobGroup(members, answer == null ? null : answer.jobs());
+                .map(snapshots -> {
+                    Request.Response response = responses.get(snapshots.get(0).node());
+                    return new JobGroup(snapshots, response == null ? null : response.jobs());
                 })
                 .toList();
     }
 
-    /** The instance that was asked. */
+    /** The instance that was queried. */
     String node() {
-        return members.get(0).node();
+        return snapshots.get(0).node();
     }
 }

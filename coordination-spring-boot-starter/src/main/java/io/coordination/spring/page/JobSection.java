@@ -25,16 +25,16 @@ final class JobSection {
     /** @param complete false if there are further jobs */
     record Rows(List<Row> jobs, boolean complete) {}
 
-    /** @param instances those that have the job, in words */
+    /** @param instances the instances that have the job, as text */
     record Row(
             @JsonUnwrapped JobRow job,
             String instances,
             @Nullable Action action) {}
 
     /** The row of a job in the report of one group. */
-    private record Reported(JobRow job, boolean isStale, List<Snapshot> members) {
+    private record Reported(JobRow job, boolean isStale, List<Snapshot> snapshots) {
 
-        static final Comparator<Reported> MOST_RELEVANT_FIRST =
+        static final Comparator<Reported> MAX_RELEVANT_FIRST =
                 Comparator.comparing(Reported::isStale).thenComparing(Reported::job, JobRow.PROBLEMS_FIRST);
     }
 
@@ -49,7 +49,7 @@ final class JobSection {
             if (report != null) {
                 report.jobs()
                         .forEach(job -> byName.computeIfAbsent(job.name(), name -> new ArrayList<>())
-                                .add(new Reported(job, report.problem() != null, group.members())));
+                                .add(new Reported(job, report.problem() != null, group.snapshots())));
             }
         }
         this.rows = byName.values().stream()
@@ -60,12 +60,12 @@ final class JobSection {
 
     private static Row row(List<Reported> all) {
         JobRow job =
-                all.stream().min(Reported.MOST_RELEVANT_FIRST).orElseThrow().job();
+                all.stream().min(Reported.MAX_RELEVANT_FIRST).orElseThrow().job();
         List<Snapshot> owners =
-                all.stream().flatMap(each -> each.members().stream()).toList();
+                all.stream().flatMap(each -> each.snapshots().stream()).toList();
         return new Row(
                 job,
-                Phrases.instances(owners.stream().map(Snapshot::node).sorted().toList()),
+                PageText.instances(owners.stream().map(Snapshot::node).sorted().toList()),
                 run(job, owners));
     }
 
@@ -82,24 +82,24 @@ final class JobSection {
     /** Returns null if no instance has a job. */
     @Nullable
     Rows rows() {
-        boolean isComplete = rows.size() <= Question.MAX_JOBS
+        boolean isComplete = rows.size() <= Request.MAX_JOBS
                 && groups.stream()
                         .map(JobGroup::report)
                         .allMatch(report -> report != null && report.jobs().size() >= report.total());
         return groups.isEmpty()
                 ? null
-                : new Rows(rows.stream().limit(Question.MAX_JOBS).toList(), isComplete);
+                : new Rows(rows.stream().limit(Request.MAX_JOBS).toList(), isComplete);
     }
 
     Stream<Problem> problems() {
-        List<Row> troubled = rows.stream()
+        List<Row> failing = rows.stream()
                 .filter(row -> row.job.overdue() || row.job.keepsFailing())
                 .toList();
         return Stream.of(
                         groups.stream().flatMap(JobSection::unreadable),
                         warning(),
-                        total(troubled.size()),
-                        troubled.stream().limit(MAX_PROBLEMS).map(JobSection::problem))
+                        total(failing.size()),
+                        failing.stream().limit(MAX_PROBLEMS).map(JobSection::problem))
                 .flatMap(problems -> problems);
     }
 
@@ -107,12 +107,11 @@ final class JobSection {
         String node = group.node();
         JobsReport report = group.report();
         if (report == null) {
-            return Stream.of(new Problem(
+            return Stream.of(Problem.of(
                     "jobs " + node,
                     node + " did not report its jobs in time.",
-                    "Check whether it is paused or overloaded. Until it answers, the list may lack its jobs.",
-                    Map.of(),
-                    null));
+                    "Check whether it is paused or overloaded. Until it responds, its jobs may be missing from the list.",
+                    Map.of()));
         }
         return Stream.ofNullable(report.problem())
                 .map(failure -> Problem.unreadable("jobs", node, "its jobs", "store", failure, report.readAt()));
@@ -128,24 +127,22 @@ final class JobSection {
         }
         return byNode.values().stream()
                 .limit(1)
-                .map(warning -> new Problem(
+                .map(warning -> Problem.of(
                         "jobs not shared",
-                        "The ticks of jobs are not shared by " + Phrases.instances(byNode.keySet()) + ".",
+                        "The ticks of jobs are not shared by " + PageText.instances(byNode.keySet()) + ".",
                         warning,
-                        Map.of(),
-                        null));
+                        Map.of()));
     }
 
     /** Without this, the list of problems would hide how many there are. */
-    private static Stream<Problem> total(int troubled) {
-        return troubled <= MAX_PROBLEMS
+    private static Stream<Problem> total(int failing) {
+        return failing <= MAX_PROBLEMS
                 ? Stream.empty()
-                : Stream.of(new Problem(
+                : Stream.of(Problem.of(
                         "many jobs",
-                        troubled + " jobs are overdue or keep failing. The first " + MAX_PROBLEMS + " follow.",
+                        failing + " jobs are overdue or keep failing. The first " + MAX_PROBLEMS + " follow.",
                         "Look for a common cause, such as the store, or a scheduler whose threads are all busy.",
-                        Map.of(),
-                        null));
+                        Map.of()));
     }
 
     private static Problem problem(Row row) {
@@ -162,26 +159,27 @@ final class JobSection {
             findings.add("is overdue");
             remedies.add(
                     job.running() == null
-                            ? "A tick has had no run. Check the store, the lock of the job, and whether the scheduler has a free thread."
-                            : "A run has exceeded its maximum hold. Take a thread dump of its instance, or restart that.");
+                            ? "A scheduled run did not start. Check the store, the lock of the job, and whether the scheduler has a free thread."
+                            : "A run has exceeded its maximum hold. Take a thread dump of its instance, or restart it.");
         }
         if (job.keepsFailing()) {
             findings.add("has failed " + job.failures() + " times in a row");
-            remedies.add("The log of the instance that ran it has the failure. Correct the cause, then run the job.");
+            remedies.add("The log of the instance that ran it has the exception. Fix the cause.");
         }
         return new Problem(
                 "job " + job.name(),
                 "The job " + job.name() + " " + String.join(", and ", findings) + ".",
                 String.join(" ", remedies),
                 details,
-                row.action);
+                row.action,
+                job.keepsFailing() ? "To run it before its next tick, " + PageText.callEndpoint("runjob") : null);
     }
 
     private static String describe(@Nullable RunRow run) {
         return run == null
                 ? "none"
                 : run.startedAt() + " on " + run.instance() + ", "
-                        + Phrases.time(run.duration().toMillis()) + ", " + run.outcome()
+                        + PageText.time(run.duration().toMillis()) + ", " + run.outcome()
                         + (run.failure() == null ? "" : ": " + run.failure());
     }
 }

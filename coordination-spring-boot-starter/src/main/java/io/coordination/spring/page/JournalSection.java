@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The rows and problems of durable operations. They are the same on all instances, so only the instance that shows the page reads them.
  *
- * @param node this instance, which also carries out the actions
+ * @param node this instance, which also runs the actions
  * @param token null if actions are off
  */
 record JournalSection(
@@ -27,8 +27,8 @@ record JournalSection(
 
     /**
      * @param operation its name and its id
-     * @param node the instance that began the operation
-     * @param nextTry in words
+     * @param node the instance that started the operation
+     * @param nextTry as text
      */
     record Stuck(
             String id,
@@ -46,7 +46,7 @@ record JournalSection(
                 report.stuck().stream()
                         .map(row -> new Stuck(
                                 row.id(),
-                                Phrases.operation(row.name(), row.operationId()),
+                                PageText.operation(row.name(), row.operationId()),
                                 row.node(),
                                 row.startedAt().toString(),
                                 row.tries(),
@@ -74,31 +74,31 @@ record JournalSection(
             return Stream.empty();
         }
         JournalReport.Now now = report.now();
-        return Stream.of(new Problem(
+        return Stream.of(Problem.of(
                 "stuck operations",
                 (now == null || now.stuck() < listed ? "At least " + listed : String.valueOf(now.stuck()))
                         + " durable operations are stuck. The oldest " + MAX_PROBLEMS + " follow.",
                 "Look for a common cause, such as a service that their rollbacks call.",
-                Map.of(),
-                null));
+                Map.of()));
     }
 
     private Problem problem(StuckRow row) {
         Map<String, String> details = new LinkedHashMap<>();
-        details.put("Began", row.startedAt() + " on " + row.node());
+        details.put("Started", row.startedAt() + " on " + row.node());
         details.put("To undo", String.join(", ", row.steps()));
-        details.put("Tries", String.valueOf(row.tries()));
-        details.put("Next try", nextTry(row));
-        details.put("Id for orders", row.id());
+        details.put("Attempts", String.valueOf(row.tries()));
+        details.put("Next attempt", nextTry(row));
+        details.put("Id", row.id());
         return new Problem(
                 "stuck " + row.id(),
-                Phrases.operation(row.name(), row.operationId()) + " is stuck. " + row.problem(),
+                PageText.operation(row.name(), row.operationId()) + " is stuck. " + row.problem(),
                 (row.unknown()
-                                ? "An instance that can read it undoes it, so this may end with a rolling update."
-                                : "Correct the cause, then retry the rollback.")
-                        + " Or undo the work by hand, and mark the operation as resolved below.",
+                                ? "It is rolled back when an instance can read it, for example after a rolling update."
+                                : "Fix the cause, then retry the rollback.")
+                        + " Or undo the work by hand, and mark the operation as resolved.",
                 details,
-                retry(row));
+                retry(row),
+                "For that, " + PageText.callEndpoint("stuckoperations"));
     }
 
     private static String nextTry(StuckRow row) {
@@ -106,9 +106,9 @@ record JournalSection(
         if (row.unknown()) {
             return "when an instance can read it";
         } else if (pause == null) {
-            return "only by order";
+            return "only on request";
         }
-        return pause.isZero() ? "now" : "in " + Phrases.time(pause.toMillis());
+        return pause.isZero() ? "now" : "in " + PageText.time(pause.toMillis());
     }
 
     /** All instances keep reading an unknown operation, so a retry would change nothing. */

@@ -1,5 +1,6 @@
 package io.coordination.spring.page;
 
+import io.coordination.spring.actuate.LockHistory;
 import io.coordination.lock.Acquisition;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.LockStatus;
@@ -15,21 +16,21 @@ import java.util.PriorityQueue;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Chooses the locks of this instance that are worth showing, and looks at their threads. */
+/** Selects the locks of this instance that the page shows, and inspects their threads. */
 record LockReader(
         String node,
         DistributedLockManager locks,
         PageSettings settings,
-        Timeline timeline,
+        LockHistory history,
         OpenTransactions transactions) {
-    private static final int MOST_PARTIES = 6;
-    private static final int HISTORY = 5;
+    private static final int MAX_PARTIES = 6;
+    private static final int MAX_FORMER_HOLDERS = 5;
 
     /** Returns the locks with waiters, here or elsewhere, and then those that are held longest. */
-    List<Lock> read(List<LockStatus> all, Question question, int most) {
+    List<Lock> read(List<LockStatus> all, Request request, int maximum) {
         Predicate<LockStatus> isAwaited = lock -> lock.waiting() > 0
-                || !question.awaited().isEmpty()
-                        && question.awaited()
+                || !request.awaited().isEmpty()
+                        && request.awaited()
                                 .contains(lock.resource().name() + "\n"
                                         + lock.resource().key());
         Comparator<LockStatus> interest = Comparator.comparing(isAwaited::test)
@@ -38,23 +39,23 @@ record LockReader(
                         lock.held() == null ? Duration.ZERO : lock.held().heldFor());
         PriorityQueue<LockStatus> best = new PriorityQueue<>(interest);
         for (LockStatus lock : all) {
-            if (matches(lock.resource(), question.search())
-                    && (best.size() < most || interest.compare(lock, best.element()) > 0)) {
+            if (matches(lock.resource(), request.search())
+                    && (best.size() < maximum || interest.compare(lock, best.element()) > 0)) {
                 best.add(lock);
-                if (best.size() > most) {
+                if (best.size() > maximum) {
                     best.remove();
                 }
             }
         }
         return best.stream()
                 .map(lock ->
-                        read(lock, isAwaited.test(lock) || !question.search().isEmpty()))
+                        read(lock, isAwaited.test(lock) || !request.search().isEmpty()))
                 .toList();
     }
 
-    List<Permits> readPermits(List<PermitStatus> all, Question question, int maximum) {
+    List<Permits> readPermits(List<PermitStatus> all, Request request, int maximum) {
         return all.stream()
-                .filter(each -> matches(each.lock(), question.search()))
+                .filter(each -> matches(each.lock(), request.search()))
                 .map(each ->
                         new Permits(each.lock().name(), each.lock().key(), each.limit(), each.held(), each.waiting()))
                 .sorted(Permits.BUSIEST_FIRST)
@@ -63,16 +64,19 @@ record LockReader(
     }
 
     private boolean matches(Resource resource, String search) {
-        boolean isOurs = resource.name().equals("leader")
-                || resource.name().equals("election")
-                || resource.name().startsWith("coordination-");
-        return search.isEmpty() ? !isOurs : settings.shown(resource).contains(search);
+        return search.isEmpty() ? !isInternal(resource) : settings.shown(resource).contains(search);
     }
 
-    /** @param inDetail whether its stack and history are worth their cost */
+    /** Whether the starter takes this lock for itself. Candidates wait for the lock of a leader all the time, which is no contention. */
+    static boolean isInternal(Resource resource) {
+        String name = resource.name();
+        return name.equals("leader") || name.equals("election") || name.startsWith("coordination-");
+    }
+
+    /** @param inDetail whether to read its stack and history, which is costly */
     private Lock read(LockStatus lock, boolean inDetail) {
         Resource resource = lock.resource();
-        List<Acquisition> all = locks.acquisitions(resource, MOST_PARTIES);
+        List<Acquisition> all = locks.acquisitions(resource, MAX_PARTIES);
         Party holder = all.stream()
                 .filter(Acquisition::holds)
                 .map(each -> party(each, inDetail ? each.thread() : null))
@@ -90,7 +94,7 @@ record LockReader(
                         .limit(lock.waiting())
                         .map(each -> party(each, null))
                         .toList(),
-                inDetail ? history(resource) : List.of());
+                inDetail ? formerHolders(resource) : List.of());
     }
 
     private Party party(Acquisition acquisition, @Nullable Thread toInspect) {
@@ -101,17 +105,17 @@ record LockReader(
                 acquisition.holder().thread(),
                 thread == null ? 0 : thread.getId(),
                 acquisition.age().toMillis(),
-                Phrases.method(frames),
+                PageText.method(frames),
                 thread == null ? null : transactions.of(thread),
-                Phrases.stack(frames));
+                PageText.stack(frames));
     }
 
-    private List<String> history(Resource resource) {
-        return timeline.leases.newestFirst().stream()
+    private List<String> formerHolders(Resource resource) {
+        return history.newestFirst().stream()
                 .filter(lease -> lease.resource().equals(resource))
-                .limit(HISTORY)
+                .limit(MAX_FORMER_HOLDERS)
                 .map(lease -> lease.token() + ": " + node + " for "
-                        + Phrases.time(lease.heldFor().toMillis()))
+                        + PageText.time(lease.heldFor().toMillis()))
                 .toList();
     }
 }

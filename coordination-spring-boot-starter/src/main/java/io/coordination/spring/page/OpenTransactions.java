@@ -10,7 +10,7 @@ import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.util.ClassUtils;
 
-/** Knows the outermost transaction of each thread, which Spring shows to that thread only. */
+/** Tracks the outermost transaction of each thread, which Spring shows to that thread only. */
 public final class OpenTransactions implements BeanPostProcessor {
     private static final boolean HAS_TRANSACTIONS = ClassUtils.isPresent(
             "org.springframework.transaction.TransactionExecution", OpenTransactions.class.getClassLoader());

@@ -1,7 +1,7 @@
 package io.coordination.spring.page;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.coordination.discovery.Discovery;
+import io.coordination.spring.actuate.Diagnosis;
 import io.coordination.spring.page.Snapshot.Event;
 import io.coordination.spring.page.Snapshot.Letter;
 import io.coordination.spring.page.Snapshot.Link;
@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -24,6 +25,8 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 /**
  * The JSON of the page: all instances together.
  *
+ * @param timeline the events as each instance reports them
+ * @param events the same events, each only once
  * @param durableOperations absent if the instance that shows the page has none
  * @param scheduledJobs absent if no instance has one
  */
@@ -38,12 +41,15 @@ record Overview(
         List<Snapshot.State> states,
         List<Letter> deadLetters,
         List<Event> timeline,
+        List<MergedEvent> events,
+        ActivitySection.Charts charts,
+        List<ActivitySection.ContendedLock> contendedLocks,
         List<DurableSection.Listener> durableListeners,
         List<DurableSection.StoredLetter> storedDeadLetters,
         @JsonInclude(JsonInclude.Include.NON_NULL) JournalSection.@Nullable Rows durableOperations,
         @JsonInclude(JsonInclude.Include.NON_NULL) JobSection.@Nullable Rows scheduledJobs)
         implements OperationResponseBody {
-    private static final int MOST = 50;
+    private static final int MAX_ROWS = 50;
 
     /**
      * @param links only those that are down, or go through the store
@@ -63,45 +69,48 @@ record Overview(
     static Overview of(
             String self,
             List<String> nodes,
-            Map<String, Snapshot> answers,
+            Map<String, Snapshot> snapshots,
             WaitGraph graph,
             DurableSection durable,
             @Nullable JournalSection journal,
             JobSection jobs,
             PageSettings settings) {
-        Collection<Snapshot> all = answers.values();
+        Collection<Snapshot> all = snapshots.values();
         Set<String> known = new TreeSet<>(nodes);
         all(all, Snapshot::links).forEach(link -> known.add(link.node()));
-        Set<String> told = new HashSet<>();
+        List<Problem> unreachable = known.stream().flatMap(node -> unreachable(node, snapshots)).toList();
+        Set<String> reported = unreachable.stream().map(Problem::id).collect(Collectors.toCollection(HashSet::new));
+        List<Event> events = all(all, Snapshot::timeline).sorted(Comparator.comparingLong(Event::millis)).toList();
+        ActivitySection activity = new ActivitySection(all, self);
         return new Overview(
                 self,
                 Stream.of(
-                                known.stream().flatMap(node -> unreachable(node, answers)),
+                                unreachable.stream(),
                                 graph.problems().stream(),
                                 Stream.ofNullable(journal).flatMap(JournalSection::problems),
                                 durable.problems(),
-                                all(all, Snapshot::problems).filter(problem -> told.add(problem.id())),
+                                all(all, Snapshot::problems).filter(problem -> reported.add(problem.id())),
                                 jobs.problems())
                         .flatMap(problems -> problems)
-                        .limit(MOST)
+                        .limit(MAX_ROWS)
                         .toList(),
-                known.stream().map(node -> instance(node, answers.get(node))).toList(),
-                graph.rows(MOST),
+                known.stream().map(node -> instance(node, snapshots.get(node))).toList(),
+                graph.rows(MAX_ROWS),
                 permits(all, settings),
                 all(all, Snapshot::leaders).toList(),
                 all(all, Snapshot::operations)
                         .sorted(Comparator.comparingLong(Snapshot.Operation::millis)
                                 .reversed())
-                        .limit(MOST)
+                        .limit(MAX_ROWS)
                         .toList(),
-                all(all, Snapshot::states).limit(MOST).toList(),
-                all(all, Snapshot::deadLetters).limit(MOST).toList(),
-                all(all, Snapshot::timeline)
-                        .sorted(Comparator.comparingLong(Event::millis))
-                        .limit(MOST)
-                        .toList(),
-                durable.listeners().limit(MOST).toList(),
-                durable.letters().limit(MOST).toList(),
+                all(all, Snapshot::states).limit(MAX_ROWS).toList(),
+                all(all, Snapshot::deadLetters).limit(MAX_ROWS).toList(),
+                events.stream().limit(MAX_ROWS).toList(),
+                MergedEvent.merge(events, MAX_ROWS),
+                activity.charts(),
+                activity.contendedLocks(settings),
+                durable.listeners().limit(MAX_ROWS).toList(),
+                durable.letters().limit(MAX_ROWS).toList(),
                 journal == null ? null : journal.rows(),
                 jobs.rows());
     }
@@ -113,7 +122,7 @@ record Overview(
                 .values()
                 .stream()
                 .sorted(Snapshot.Permits.BUSIEST_FIRST)
-                .limit(MOST)
+                .limit(MAX_ROWS)
                 .map(each -> new Snapshot.Permits(
                         each.name(), settings.shown(each.key()), each.permits(), each.held(), each.waiting()))
                 .toList();
@@ -123,39 +132,39 @@ record Overview(
         return all.stream().flatMap(each -> part.apply(each).stream());
     }
 
-    private static Instance instance(String node, @Nullable Snapshot its) {
-        return its == null
+    private static Instance instance(String node, @Nullable Snapshot snapshot) {
+        return snapshot == null
                 ? new Instance(node, false, "", 0, 0, List.of(), null)
-                : new Instance(node, true, its.version(), its.held(), its.waiting(), its.links(), its.recovered());
+                : new Instance(node, true, snapshot.version(), snapshot.held(), snapshot.waiting(), snapshot.links(), snapshot.recovered());
     }
 
-    private static Stream<Problem> unreachable(String node, Map<String, Snapshot> answers) {
+    /** Joins what all instances report about one that is unreachable. It replaces their own findings, which have the same id. */
+    private static Stream<Problem> unreachable(String node, Map<String, Snapshot> snapshots) {
+        String id = Diagnosis.unreachableId(node);
         Map<String, String> reasons = new TreeMap<>();
-        answers.values()
+        snapshots.values()
                 .forEach(from -> from.links().stream()
                         .filter(link -> link.node().equals(node) && !link.up())
-                        .forEach(link -> reasons.put(from.node(), Objects.toString(link.problem(), "it is silent."))));
+                        .forEach(link -> reasons.put(from.node(), Objects.toString(link.problem(), "It does not respond."))));
         if (!reasons.isEmpty()) {
-            boolean staysRegistered = all(answers.values(), Snapshot::links)
-                    .anyMatch(link -> link.node().equals(node) && Boolean.TRUE.equals(link.unreachable()));
-            return Stream.of(new Problem(
-                    "instance " + node,
+            Optional<Problem> finding = all(snapshots.values(), Snapshot::problems)
+                    .filter(problem -> problem.id().equals(id))
+                    .findFirst();
+            return Stream.of(Problem.of(
+                    id,
                     node + " cannot be reached by "
-                            + Phrases.instances(reasons.keySet())
-                            + (staysRegistered ? ", although it is registered." : "."),
-                    staysRegistered
-                            ? Discovery.UNREACHABLE_ADVICE
-                            : "Check that it runs, and the network to it. If it has died, its locks are free when their leases run out.",
-                    reasons,
-                    null));
+                            + PageText.instances(reasons.keySet())
+                            + (finding.isPresent() ? ", although it is registered." : "."),
+                    finding.map(Problem::remedy)
+                            .orElse("Check that it is running, and check the network. If it has crashed, its locks become free when their leases expire."),
+                    reasons));
         }
-        return answers.containsKey(node)
+        return snapshots.containsKey(node)
                 ? Stream.empty()
-                : Stream.of(new Problem(
-                        "instance " + node,
+                : Stream.of(Problem.of(
+                        id,
                         node + " is linked, but did not answer within 1 s.",
-                        "Check whether it is paused or overloaded, and whether it exposes this endpoint too and permits access to it.",
-                        Map.of(),
-                        null));
+                        "Check whether it is paused or overloaded. It must also expose this endpoint and permit access to it.",
+                        Map.of()));
     }
 }

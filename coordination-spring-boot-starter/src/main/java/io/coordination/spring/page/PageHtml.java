@@ -1,5 +1,7 @@
 package io.coordination.spring.page;
 
+import java.util.stream.Stream;
+import java.util.stream.Collectors;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -14,7 +16,11 @@ import org.springframework.web.util.HtmlUtils;
 
 /** The page as one document, so that it works under any path. Its policy allows only this script and this style. */
 final class PageHtml {
-    private static final String TEXT = inline(inline(read("html"), "css"), "js");
+
+    /** They become one module, in this order. */
+    private static final String[] SCRIPTS = {"dom.js", "actions.js", "charts.js", "sections.js", "js"};
+
+    private static final String TEXT = inline(inline(read("html"), "css", read("css")), "js", read(SCRIPTS));
 
     private PageHtml() {}
 
@@ -34,20 +40,23 @@ final class PageHtml {
                                 token.getPropertyValue("headerName") + " " + token.getPropertyValue("token")));
     }
 
-    private static String inline(String html, String kind) {
-        String text = read(kind);
+    private static String inline(String html, String kind, String text) {
         try {
             byte[] hash = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
             return html.replace("{{" + kind + "-hash}}", Base64.getEncoder().encodeToString(hash))
                     .replace("{{" + kind + "}}", text);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("Every Java platform has SHA-256.", e);
+            throw new IllegalStateException("The Java platform must provide SHA-256.", e);
         }
     }
 
-    private static String read(String kind) {
+    private static String read(String[] suffixes) {
+        return Stream.of(suffixes).map(PageHtml::read).collect(Collectors.joining("\n"));
+    }
+
+    private static String read(String suffix) {
         try {
-            return new ClassPathResource("page." + kind, PageHtml.class)
+            return new ClassPathResource("page." + suffix, PageHtml.class)
                     .getContentAsString(StandardCharsets.UTF_8)
                     .replace("\r", "");
         } catch (IOException e) {

@@ -21,16 +21,16 @@ public record PageSettings(
 
     static final String HIDDEN = "(hidden)";
 
-    private static final int LONGEST = 512;
+    private static final int MAX_LENGTH = 512;
 
-    /** Data of the application, as it may be shown. */
+    /** Hides or shortens data of the application. */
     String shown(@Nullable String data) {
         if (data == null || data.isEmpty()) {
             return "";
         } else if (hideData) {
             return HIDDEN;
         }
-        return data.length() > LONGEST ? data.substring(0, LONGEST) + "…" : data;
+        return data.length() > MAX_LENGTH ? data.substring(0, MAX_LENGTH) + "…" : data;
     }
 
     String shown(Resource resource) {

@@ -1,5 +1,6 @@
 package io.coordination.spring.page;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -9,14 +10,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of one instance, as it sends it to the one that shows the page. Times are milliseconds of age, as clocks may differ.
+ * The state of one instance, as it sends it to the one that shows the page. Times are ages in milliseconds, as clocks may differ.
+ * Release 0.2 reads and writes the same JSON, so fields are never renamed.
  *
- * @param actionToken has to come with an action; null if actions are off
+ * @param actionToken must be sent with each action; null if actions are off
  * @param links only those that are down, or go through the store
  * @param permits null from release 0.2
- * @param problems that the instance can tell by itself
+ * @param problems those that the instance finds on its own
  * @param recovered how many operations it has undone from the journal; null if it has no durable operation
  * @param jobGroup equal for instances with the same jobs; null if it has none
+ * @param activity null from release 0.2
  */
 record Snapshot(
         String node,
@@ -34,7 +37,8 @@ record Snapshot(
         List<Event> timeline,
         List<Problem> problems,
         @Nullable Long recovered,
-        @Nullable String jobGroup) {
+        @Nullable String jobGroup,
+        @Nullable Activity activity) {
 
     /** For a page without actions. It must not pass on the tokens of other instances. */
     Snapshot withoutActions() {
@@ -55,21 +59,20 @@ record Snapshot(
                 deadLetters,
                 timeline,
                 problems.stream()
-                        .map(it -> new Problem(it.id, it.sentence, it.remedy, it.details, null))
+                        .map(it -> new Problem(it.id, it.sentence, it.remedy, it.details, null, it.alternative))
                         .toList(),
                 recovered,
-                jobGroup);
+                jobGroup,
+                activity);
     }
 
-    /** @param unreachable whether the node has stayed registered without a link; null from release 0.2 */
     record Link(
             String node,
             boolean up,
             @Nullable String problem,
-            @Nullable String detour,
-            @Nullable Boolean unreachable) {}
+            @Nullable String detour) {}
 
-    /** @param heldBy the node of the holder, or else the holder that the store has named */
+    /** @param heldBy the node id of the holder, or else the holder that the store has named */
     record Lock(
             String name,
             String key,
@@ -88,14 +91,14 @@ record Snapshot(
      * A holder or a waiter.
      *
      * @param threadId 0 if no thread blocks for it
-     * @param standsIn the innermost method of the application
+     * @param method the innermost method of the application on the stack
      */
     record Party(
             String node,
             String thread,
             long threadId,
             long millis,
-            @Nullable String standsIn,
+            @JsonProperty("standsIn") @Nullable String method,
             @Nullable String transaction,
             List<String> stack) {
         String id() {
@@ -136,23 +139,32 @@ record Snapshot(
 
     record Event(String node, long millis, String text) {}
 
-    /** @param id stays the same while the problem lasts */
+    /**
+     * @param id stays the same while the problem lasts
+     * @param remedy must make sense without the action
+     * @param alternative how to act without the page; shown where the page does not offer the action
+     */
     record Problem(
             String id,
             String sentence,
             String remedy,
             Map<String, String> details,
-            @Nullable Action action) {
+            @Nullable Action action,
+            @Nullable String alternative) {
 
-        /** An instance gets no answer from the source of a section, which is the database or the store. */
+        /** A problem for which there is no action. */
+        static Problem of(String id, String sentence, String remedy, Map<String, String> details) {
+            return new Problem(id, sentence, remedy, details, null, null);
+        }
+
+        /** An instance cannot read a section from its source, which is the database or the store. */
         static Problem unreadable(
                 String section, String node, String subject, String source, String failure, @Nullable Instant readAt) {
-            return new Problem(
+            return of(
                     section + " " + node,
                     node + " cannot read " + subject + ".",
-                    "Check the " + source + ". Until it answers, the page shows what " + node + " has read last.",
-                    Map.of("Failure", failure, "Last read", Objects.toString(readAt, "never")),
-                    null);
+                    "Check the " + source + ". Until it answers, the page shows the last values that " + node + " has read.",
+                    Map.of("Failure", failure, "Last read", Objects.toString(readAt, "never")));
         }
     }
 
@@ -171,7 +183,7 @@ record Snapshot(
         static final String RESOLVE = "resolve";
         static final String RUN_JOB = "run-job";
 
-        /** Stands in a target between the id of a dead letter, or a topic, and the listener. */
+        /** In a target, it separates the id of a dead letter, or a topic, from the listener. */
         static final String SEPARATOR = "\n";
 
         static @Nullable Action of(String action, String node, String target, @Nullable String token) {

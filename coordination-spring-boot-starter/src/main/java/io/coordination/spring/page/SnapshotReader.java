@@ -1,12 +1,12 @@
 package io.coordination.spring.page;
 
-import io.coordination.causal.CrossInstanceSynchronizer;
+import io.coordination.spring.actuate.Diagnosis;
+import io.coordination.spring.actuate.LockTotals;
 import io.coordination.causal.DeadLetter;
 import io.coordination.causal.KeptDeadLetters;
 import io.coordination.channel.Channel;
 import io.coordination.channel.Member;
 import io.coordination.discovery.Discovery;
-import io.coordination.election.GroupStatus;
 import io.coordination.election.InstanceCoordinator;
 import io.coordination.election.Phase;
 import io.coordination.job.ScheduledJobs;
@@ -14,14 +14,12 @@ import io.coordination.journal.DurableOperations;
 import io.coordination.lock.LockStatus;
 import io.coordination.lock.PermitStatus;
 import io.coordination.lock.Resource;
-import io.coordination.lock.ThreadedLeaseStore;
 import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.operation.RollbackReport;
 import io.coordination.spring.page.Snapshot.Action;
 import io.coordination.spring.page.Snapshot.Letter;
 import io.coordination.spring.page.Snapshot.Link;
 import io.coordination.spring.page.Snapshot.Problem;
-import io.coordination.spring.permits.PermitLimits;
 import io.coordination.state.AtomicStateManager;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
@@ -37,18 +35,21 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 
-/** Takes the {@link Snapshot} of this instance. It reads memory only, so that it also answers while the store is away. */
+/** Takes the {@link Snapshot} of this instance. It reads memory only, so that it also works while the store is unavailable. */
 record SnapshotReader(
         String node,
         String version,
         BeanFactory beans,
         PageSettings settings,
         LockReader locks,
+        Timeline timeline,
+        Diagnosis diagnosis,
+        ActivitySampler sampler,
         @Nullable String token) {
 
-    Snapshot read(Question question, int most) {
+    Snapshot read(Request request, int maximum) {
         List<LockStatus> all = locks.locks().locks();
-
+        LockTotals totals = LockTotals.of(all);
         List<PermitStatus> permits = locks.locks().permits();
         List<DeadLetter> letters = each(KeptDeadLetters.class)
                 .flatMap(kept -> kept.inMemory().stream())
@@ -57,15 +58,15 @@ record SnapshotReader(
                 node,
                 version,
                 token,
-                (int) all.stream().filter(lock -> lock.held() != null).count(),
-                all.stream().mapToInt(LockStatus::waiting).sum(),
+                totals.held(),
+                totals.waiting(),
                 links(),
-                locks.read(withoutWaitersForPermits(all, permits), question, most),
-                locks.readPermits(permits, question, most),
+                locks.read(withoutWaitersForPermits(all, permits), request, maximum),
+                locks.readPermits(permits, request, maximum),
                 leaders(),
                 each(AtomicOperationExecutor.class)
                         .flatMap(executor -> executor.operations().stream())
-                        .limit(most)
+                        .limit(maximum)
                         .map(it -> new Snapshot.Operation(
                                 node,
                                 it.name(),
@@ -75,25 +76,26 @@ record SnapshotReader(
                                 it.thread()))
                         .toList(),
                 each(AtomicStateManager.class)
-                        .limit(most)
+                        .limit(maximum)
                         .map(it -> new Snapshot.State(node, it.name(), String.valueOf(it.state()), it.version()))
                         .toList(),
                 letters.stream()
-                        .skip(Math.max(0, letters.size() - most))
+                        .skip(Math.max(0, letters.size() - maximum))
                         .map(it -> new Letter(
                                 node, it.subscriber(), it.topic(), it.id().toString(), settings.shown(it.cause())))
                         .toList(),
-                locks.timeline().latest(node, most),
-                Stream.of(store(), permitLimits(), withoutLeader(), retries(), deadLetters(letters), rollbacks())
+                timeline.latest(node, maximum),
+                Stream.of(diagnosis.findings(totals).stream().map(this::problem), deadLetters(letters), rollbacks())
                         .flatMap(problems -> problems)
-                        .limit(most)
+                        .limit(maximum)
                         .toList(),
                 each(DurableOperations.class)
                         .filter(DurableOperations::isInUse)
                         .map(operations -> operations.status().recovered())
                         .findFirst()
                         .orElse(null),
-                each(ScheduledJobs.class).findFirst().map(this::jobGroup).orElse(null));
+                each(ScheduledJobs.class).findFirst().map(this::jobGroup).orElse(null),
+                sampler.read(maximum));
     }
 
     /** An instance that shares no history is a group of its own. */
@@ -110,7 +112,7 @@ record SnapshotReader(
         return beans.getBeanProvider(type).stream();
     }
 
-    /** A new copy is left out until it has linked, or has become unreachable. */
+    /** A new instance is left out until it has linked, or has become unreachable. */
     private List<Link> links() {
         Set<String> unreachable = each(Discovery.class)
                 .flatMap(discovery -> discovery.unreachable().stream())
@@ -118,28 +120,23 @@ record SnapshotReader(
                 .collect(Collectors.toSet());
         return each(Channel.class)
                 .flatMap(channel -> channel.members().stream()
-                        .filter(member -> !isNewCopy(member, channel) || unreachable.contains(member.node())))
+                        .filter(member -> !isNewInstance(member, channel) || unreachable.contains(member.node())))
                 .filter(member -> member.linked() == null || member.detour() != null)
                 .map(member -> new Link(
                         member.node(),
                         member.linked() != null,
                         member.problem(),
-                        member.detour(),
-                        unreachable.contains(member.node())))
+                        member.detour()))
                 .toList();
     }
 
-    /** Whether the member is discovered, and has never been linked. */
-    static boolean isNewCopy(Member member, Channel channel) {
+    /** Whether the instance was discovered, but has never been linked. */
+    static boolean isNewInstance(Member member, Channel channel) {
         return channel.discovers() && member.process() == null;
     }
 
-    private Stream<GroupStatus> groups() {
-        return each(InstanceCoordinator.class).flatMap(coordinator -> coordinator.groups().stream());
-    }
-
     private List<Snapshot.Leader> leaders() {
-        return groups().filter(group -> group.phase() == Phase.LEADER && group.leader() != null)
+        return each(InstanceCoordinator.class).flatMap(coordinator -> coordinator.groups().stream()).filter(group -> group.phase() == Phase.LEADER && group.leader() != null)
                 .map(group -> new Snapshot.Leader(
                         node,
                         group.group(),
@@ -149,41 +146,12 @@ record SnapshotReader(
                 .toList();
     }
 
-    private Stream<Problem> withoutLeader() {
-        return groups().filter(
-                        group -> group.leader() == null && group.unchangedFor().compareTo(settings.slow()) >= 0)
-                .map(group -> new Problem(
-                        "leader " + group.group(),
-                        group.group() + " has had no leader for "
-                                + Phrases.time(group.unchangedFor().toMillis()) + ".",
-                        "Check that an instance may lead, and that it gets locks.",
-                        Map.of("Seen by", node),
-                        null));
+    private Problem problem(Diagnosis.Finding finding) {
+        Map<String, String> details = finding.cause() == null ? Map.of() : Map.of("Cause", settings.shown(finding.cause()));
+        return Problem.of(finding.id(), finding.sentence(), finding.remedy(), details);
     }
 
-    private Stream<Problem> store() {
-        return Stream.concat(
-                each(ThreadedLeaseStore.class)
-                        .map(ThreadedLeaseStore::problem)
-                        .filter(Objects::nonNull)
-                        .map(failure -> new Problem(
-                                "store " + node,
-                                "The store did not answer the last call of " + node + ".",
-                                "Check the server and the connection pool. Locks work again when it answers.",
-                                Map.of("Failure", settings.shown(failure)),
-                                null)),
-                each(Discovery.class)
-                        .map(Discovery::problem)
-                        .filter(Objects::nonNull)
-                        .map(problem -> new Problem(
-                                "discovery " + node,
-                                node + " does not find the other instances.",
-                                settings.hideData() ? "The log of " + node + " has the reason." : problem,
-                                Map.of(),
-                                null)));
-    }
-
-    /** They wait for no single holder, so the graph of locks must not show them. */
+    /** Waiters for permits wait for no single holder, so the wait graph must not show them. */
     private static List<LockStatus> withoutWaitersForPermits(List<LockStatus> all, List<PermitStatus> permits) {
         Set<Resource> shared = permits.stream().map(PermitStatus::lock).collect(Collectors.toSet());
         return all.stream()
@@ -191,31 +159,6 @@ record SnapshotReader(
                         shared.contains(lock.resource()) ? new LockStatus(lock.resource(), lock.held(), 0, null) : lock)
                 .filter(lock -> lock.held() != null || lock.waiting() > 0)
                 .toList();
-    }
-
-    private Stream<Problem> permitLimits() {
-        return each(PermitLimits.class)
-                .flatMap(limits -> limits.disagreements().stream())
-                .map(it -> new Problem(
-                        "permits " + it.name(),
-                        it.name() + " has " + it.ours() + " permits on " + node + ", but " + it.theirs() + " on "
-                                + it.node() + ".",
-                        "The larger number applies. Give all instances the same number, unless an update is under way.",
-                        Map.of(),
-                        null));
-    }
-
-    private Stream<Problem> retries() {
-        return each(CrossInstanceSynchronizer.class)
-                .flatMap(messages -> messages.status().subscribers().stream())
-                .filter(it -> it.attempt() > 1)
-                .map(it -> new Problem(
-                        "retry " + node + it.name(),
-                        it.name() + " on " + node + " is at attempt " + it.attempt() + " with a message of "
-                                + it.topic() + "; " + it.waiting() + " more wait.",
-                        "The log of " + node + " has the failure. After the last attempt the message appears here.",
-                        Map.of(),
-                        null));
     }
 
     private Stream<Problem> deadLetters(List<DeadLetter> all) {
@@ -231,31 +174,33 @@ record SnapshotReader(
                             "Payload", settings.shown(new String(last.payload().bytes(), StandardCharsets.UTF_8)));
                     details.put(
                             "Stack",
-                            String.join("\n", Phrases.stack(last.cause().getStackTrace())));
+                            String.join("\n", PageText.stack(last.cause().getStackTrace())));
                     return new Problem(
                             "letters " + node + last.subscriber(),
-                            last.subscriber() + " on " + node + " gave up " + letters.size()
-                                    + (letters.size() == 1 ? " message" : " messages") + " of " + last.topic() + ": "
+                            last.subscriber() + " on " + node + " has " + letters.size()
+                                    + (letters.size() == 1 ? " dead letter" : " dead letters") + " of " + last.topic() + ": "
                                     + settings.shown(last.cause()),
-                            "Correct the cause, then give the messages again.",
+                            "Fix the cause, then redeliver the messages.",
                             details,
-                            Action.of(Action.GIVE_AGAIN, node, last.subscriber(), token));
+                            Action.of(Action.GIVE_AGAIN, node, last.subscriber(), token),
+                            "For that, " + PageText.callEndpoint("deadletters", node));
                 });
     }
 
     private Stream<Problem> rollbacks() {
-        return locks.timeline().failedRollbacks.descendingMap().entrySet().stream()
+        return timeline.failedRollbacks.descendingMap().entrySet().stream()
                 .map(entry -> {
                     String number = entry.getKey().toString();
                     RollbackReport report = entry.getValue();
                     Throwable failure = Objects.requireNonNull(report.failure());
                     return new Problem(
                             "rollback " + node + number,
-                            report.name() + " " + settings.shown(report.id()) + " on " + node + " was not undone: "
+                            "The rollback of " + PageText.operation(report.name(), settings.shown(report.id())) + " failed on " + node + ": "
                                     + settings.shown(failure),
-                            "Correct the cause, then repeat the undo, or do it by hand.",
-                            Map.of("Stack", String.join("\n", Phrases.stack(failure.getStackTrace()))),
-                            report.again() == null ? null : Action.of(Action.UNDO_AGAIN, node, number, token));
+                            "Fix the cause. The work of the operation still has to be undone.",
+                            Map.of("Stack", String.join("\n", PageText.stack(failure.getStackTrace()))),
+                            report.again() == null ? null : Action.of(Action.UNDO_AGAIN, node, number, token),
+                            "Undo it by hand.");
                 });
     }
 }

@@ -12,12 +12,10 @@ import io.coordination.lock.LockObserver;
 import io.coordination.lock.Resource;
 import io.coordination.operation.OperationObserver;
 import io.coordination.operation.RollbackReport;
-import io.coordination.spring.actuate.LockHistory;
+import io.coordination.spring.actuate.RingBuffer;
 import io.coordination.spring.page.Snapshot.Event;
 import io.coordination.time.TimeSource;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.ConcurrentNavigableMap;
@@ -27,45 +25,37 @@ import org.jspecify.annotations.Nullable;
 
 /** Remembers the notable events of the last minutes, and the rollbacks that have failed. Safe for any thread. */
 public final class Timeline implements LockObserver, ElectionObserver, MessageObserver, OperationObserver {
-    private static final int MOST = 100;
-    private static final long KEPT = Duration.ofMinutes(15).toNanos();
+    private static final int CAPACITY = 100;
+    private static final long MAX_AGE = Duration.ofMinutes(15).toNanos();
 
     private record Entry(long at, String text) {}
 
-    final LockHistory leases = new LockHistory();
-
-    /** By a number of their own, as ids of operations may repeat, and may be hidden. */
+    /** Keyed by a sequence number, as ids of operations may repeat, and may be hidden. */
     final ConcurrentNavigableMap<Long, RollbackReport> failedRollbacks = new ConcurrentSkipListMap<>();
 
     private final AtomicLong rollbacks = new AtomicLong();
-    private final Deque<Entry> entries = new ArrayDeque<>();
+    private final RingBuffer<Entry> entries = new RingBuffer<>(CAPACITY, "event");
     private final PageSettings settings;
     private final TimeSource time;
 
-    /** To be given to all parts as their observer. */
+    /** Register it as an observer of locks, elections, messages and operations. */
     public Timeline(PageSettings settings, TimeSource time) {
         this.settings = settings;
         this.time = time;
     }
 
     void add(String text) {
-        synchronized (entries) {
-            entries.addFirst(new Entry(time.nanos(), text));
-            if (entries.size() > MOST) {
-                entries.removeLast();
-            }
-        }
+        entries.add(new Entry(time.nanos(), text));
     }
 
-    List<Event> latest(String node, int most) {
-        synchronized (entries) {
-            long now = time.nanos();
-            return entries.stream()
-                    .filter(entry -> now - entry.at < KEPT)
-                    .limit(most)
-                    .map(entry -> new Event(node, (now - entry.at) / 1_000_000, entry.text))
-                    .toList();
-        }
+    List<Event> latest(String node, int maximum) {
+        List<Entry> all = entries.newestFirst();
+        long now = time.nanos();
+        return all.stream()
+                .filter(entry -> now - entry.at < MAX_AGE)
+                .limit(maximum)
+                .map(entry -> new Event(node, (now - entry.at) / 1_000_000, entry.text))
+                .toList();
     }
 
     void changed(MemberChange change) {
@@ -74,10 +64,9 @@ public final class Timeline implements LockObserver, ElectionObserver, MessageOb
 
     @Override
     public void ended(EndedLease lease) {
-        leases.ended(lease);
         if (lease.heldFor().compareTo(settings.slow()) >= 0) {
             add(settings.shown(lease.resource()) + " was held for "
-                    + Phrases.time(lease.heldFor().toMillis()) + ".");
+                    + PageText.time(lease.heldFor().toMillis()) + ".");
         }
     }
 
@@ -99,7 +88,7 @@ public final class Timeline implements LockObserver, ElectionObserver, MessageOb
 
     @Override
     public void deadLetter(DeadLetter letter) {
-        add(letter.subscriber() + " gave up a message of " + letter.topic() + ".");
+        add(letter.subscriber() + " failed to handle a message of " + letter.topic() + ", which is now a dead letter.");
     }
 
     @Override
@@ -112,17 +101,17 @@ public final class Timeline implements LockObserver, ElectionObserver, MessageOb
     public void rolledBack(RollbackReport report) {
         if (report.failure() == null) {
             if (report.recoveredFrom() != null) {
-                add(Phrases.operation(report.name(), settings.shown(report.id()))
-                        + " was undone from the journal. It had begun on " + report.recoveredFrom() + ".");
+                add(PageText.operation(report.name(), settings.shown(report.id()))
+                        + " was rolled back from the journal. It had started on " + report.recoveredFrom() + ".");
             }
             return;
         }
         add("A rollback of " + report.name() + " failed.");
-        // The journal repeats a durable one, and lists it only until it has succeeded
+        // The journal retries a durable rollback, and lists it only until it has succeeded
         if (!report.isDurable()) {
             long number = rollbacks.incrementAndGet();
             failedRollbacks.put(number, report);
-            failedRollbacks.headMap(number - MOST, true).clear();
+            failedRollbacks.headMap(number - CAPACITY, true).clear();
         }
     }
 }

@@ -7,7 +7,7 @@ import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
 import org.springframework.util.MimeTypeUtils;
 
-/** Takes the place of the page in an application without Jackson. The start does not fail, as the application may just expose all endpoints. */
+/** Replaces the page in an application without Jackson. The start does not fail, as the application may just expose all endpoints. */
 @WebEndpoint(id = CoordinationPageEndpoint.ID)
 public final class UnavailablePage {
 

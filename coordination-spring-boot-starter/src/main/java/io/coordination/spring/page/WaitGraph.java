@@ -18,14 +18,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Joins the locks of all instances, and finds slow holders and threads that wait for each other. Pure. */
+/** Joins the locks of all instances, and finds slow holders and deadlocks. It has no side effects. */
 final class WaitGraph {
-    private static final int MOST_WAITERS = 8;
+    private static final int MAX_WAITERS = 8;
 
-    /** The threads of Spring Integration's leaders hold their lock for good. */
+    /** The threads of Spring Integration's leaders hold their lock as long as they lead. */
     private static final String LEADER_THREAD = "lock-leadership-";
 
-    /** A lock of all instances. */
+    /** One lock, with its holder and its waiters on all instances. */
     record Row(
             String id,
             String lock,
@@ -82,17 +82,17 @@ final class WaitGraph {
                 : lock.waiters().stream().mapToLong(Party::millis).max().orElse(0);
     }
 
-    /** Ids of locks whose holder did not know that others wait, and has said too little. */
-    Set<String> unexplained(int most) {
+    /** Ids of awaited locks that lack their holder's stack, because its instance did not know of the waiters. */
+    Set<String> withoutHolderDetails(int maximum) {
         return locks.stream()
                 .filter(lock -> lock.waiting() > 0
                         && (lock.holder() == null || lock.holder().stack().isEmpty()))
-                .limit(most)
+                .limit(maximum)
                 .map(Lock::id)
                 .collect(Collectors.toSet());
     }
 
-    /** The instances that may hold these locks. A store names a holder by its node, a slash, and more. */
+    /** The instances that may hold these locks. A store names a holder by its node id, a slash, and a suffix. */
     Set<String> likelyHolders(Set<String> ids) {
         return locks.stream()
                 .filter(lock -> ids.contains(lock.id()))
@@ -101,9 +101,9 @@ final class WaitGraph {
                 .collect(Collectors.toSet());
     }
 
-    List<Row> rows(int most) {
+    List<Row> rows(int maximum) {
         return locks.stream()
-                .limit(most)
+                .limit(maximum)
                 .map(lock -> new Row(
                         id(lock),
                         label(lock),
@@ -112,7 +112,7 @@ final class WaitGraph {
                         lock.waiting(),
                         lock.waiters().stream()
                                 .sorted(Comparator.comparingLong(Party::millis).reversed())
-                                .limit(MOST_WAITERS)
+                                .limit(MAX_WAITERS)
                                 .map(WaitGraph::label)
                                 .toList(),
                         details(lock),
@@ -122,15 +122,15 @@ final class WaitGraph {
 
     List<Problem> problems() {
         List<Problem> problems = new ArrayList<>();
-        Set<String> told = new HashSet<>();
+        Set<String> reported = new HashSet<>();
         for (Lock lock : locks) {
-            if (lock.waiting() == 0 || millis(lock) < settings.slow().toMillis() || told.contains(lock.id())) {
+            if (lock.waiting() == 0 || millis(lock) < settings.slow().toMillis() || reported.contains(lock.id())) {
                 continue;
             }
-            List<Lock> circle = circle(lock);
-            circle.forEach(each -> told.add(each.id()));
-            if (!circle.isEmpty()) {
-                problems.add(0, deadlock(circle));
+            List<Lock> cycle = cycle(lock);
+            cycle.forEach(each -> reported.add(each.id()));
+            if (!cycle.isEmpty()) {
+                problems.add(0, deadlock(cycle));
             } else if (lock.holder() == null || !lock.holder().thread().startsWith(LEADER_THREAD)) {
                 problems.add(slow(lock));
             }
@@ -138,7 +138,7 @@ final class WaitGraph {
         return problems;
     }
 
-    private List<Lock> circle(Lock first) {
+    private List<Lock> cycle(Lock first) {
         List<Lock> path = new ArrayList<>();
         Lock next = first;
         while (next != null && !path.contains(next)) {
@@ -148,57 +148,65 @@ final class WaitGraph {
         return first.equals(next) ? path : List.of();
     }
 
-    private Problem deadlock(List<Lock> circle) {
+    private Problem deadlock(List<Lock> cycle) {
         List<String> steps = new ArrayList<>();
         Map<String, String> details = new LinkedHashMap<>();
-        for (int i = 0; i < circle.size(); i++) {
-            Lock lock = circle.get(i);
+        for (int i = 0; i < cycle.size(); i++) {
+            Lock lock = cycle.get(i);
             int number = i + 1;
             steps.add(lock.heldBy() + " holds " + label(lock) + " and waits for "
-                    + label(circle.get(number % circle.size())));
+                    + label(cycle.get(number % cycle.size())));
             details(lock).forEach((name, value) -> details.put(name + " " + number, value));
         }
         return new Problem(
-                id(circle.get(0)),
-                "Threads wait for each other: " + String.join("; ", steps) + ".",
-                "Release " + label(circle.get(0))
-                        + " by force, or let a wait run out. Then take these locks in one order everywhere.",
+                id(cycle.get(0)),
+                "Deadlock: " + String.join("; ", steps) + ".",
+                "It ends when a wait times out, or when " + label(cycle.get(0))
+                        + " is released. To prevent it, acquire these locks in the same order everywhere.",
                 details,
-                release(circle.get(0)));
+                release(cycle.get(0)),
+                howToRelease(Objects.requireNonNull(cycle.get(0).holder())));
     }
 
     private Problem slow(Lock lock) {
         Party holder = lock.holder();
-        String waiting = "; " + lock.waiting() + (lock.waiting() == 1 ? " waits." : " wait.");
+        String waiting = ". " + lock.waiting() + (lock.waiting() == 1 ? " caller is waiting." : " callers are waiting.");
         if (holder == null) {
-            return new Problem(
+            return Problem.of(
                     id(lock),
-                    label(lock) + " has not been granted for " + Phrases.time(millis(lock))
-                            + (lock.heldBy() == null ? "" : ", last held by " + lock.heldBy()) + waiting,
-                    "No instance that answers works under it. It is free when its lease or minimum hold has run out, if the store answers.",
-                    details(lock),
-                    null);
+                    label(lock) + " has not been granted for " + PageText.time(millis(lock))
+                            + (lock.heldBy() == null ? "" : ", and was last held by " + lock.heldBy()) + waiting,
+                    "None of the responding instances holds it. It becomes free when its lease or minimum hold expires, if the store is available.",
+                    details(lock));
         }
         return new Problem(
                 id(lock),
-                label(lock) + " is held by " + holder.node() + " for " + Phrases.time(holder.millis())
-                        + (holder.standsIn() == null ? "" : ", its thread stands in " + holder.standsIn()) + waiting,
-                "See in the stack what the thread waits for. If it will not end, release the lock by force.",
+                label(lock) + " has been held by " + holder.node() + " for " + PageText.time(holder.millis())
+                        + (holder.method() == null ? "" : ", in " + holder.method()) + waiting,
+                (holder.stack().isEmpty()
+                                ? "Check in the log of " + holder.node() + " what the holder is doing."
+                                : "The stack under Details shows what the holder is doing.")
+                        + " If it hangs, the lock has to be released.",
                 details(lock),
-                release(lock));
+                release(lock),
+                howToRelease(holder));
+    }
+
+    private static String howToRelease(Party holder) {
+        return "To release it, restart " + holder.node() + ", or " + PageText.callEndpoint("lockrelease", holder.node());
     }
 
     private Map<String, String> details(Lock lock) {
         Map<String, String> details = new LinkedHashMap<>();
         Party holder = lock.holder();
         details.put("Key", settings.shown(lock.key()));
-        details.put("Token", Objects.toString(lock.token(), ""));
+        details.put("Fencing token", Objects.toString(lock.token(), ""));
         if (holder != null) {
             details.put("Thread", label(holder));
             details.put("Transaction", Objects.toString(holder.transaction(), "none"));
             details.put("Stack", String.join("\n", holder.stack()));
         }
-        details.put("History", String.join("\n", lock.history()));
+        details.put("Former holders", String.join("\n", lock.history()));
         details.values().removeIf(String::isEmpty);
         return details;
     }
@@ -208,7 +216,7 @@ final class WaitGraph {
         return at == null ? null : Action.of(Action.RELEASE, at.node(), id(lock), at.actionToken());
     }
 
-    /** Without a hidden key. */
+    /** Does not contain the key if data is hidden. */
     private String id(Lock lock) {
         return lock.token() == null ? label(lock) : lock.name() + " " + lock.token();
     }

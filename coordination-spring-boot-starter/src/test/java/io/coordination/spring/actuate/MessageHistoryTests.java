@@ -39,7 +39,7 @@ class MessageHistoryTests {
 
         history.deadLetter(letter(1, "x".repeat(10_000)));
 
-        assertThat(history.deadLetters().get(0).failure()).hasSize(Words.LONGEST_FAILURE);
+        assertThat(history.deadLetters().get(0).failure()).hasSize(ReportText.MAX_LENGTH);
     }
 
     @Test

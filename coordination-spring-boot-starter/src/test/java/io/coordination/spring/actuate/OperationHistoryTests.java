@@ -45,7 +45,7 @@ class OperationHistoryTests {
         assertThat(history.newestFirst().get(0).failure())
                 .startsWith("java.lang.IllegalStateException: xxx")
                 .endsWith("…")
-                .hasSize(Words.LONGEST_FAILURE);
+                .hasSize(ReportText.MAX_LENGTH);
     }
 
     @Test
@@ -56,7 +56,7 @@ class OperationHistoryTests {
 
         EndedRow row = history.newestFirst().get(0);
         assertThat(row.failure()).isEqualTo("java.lang.IllegalStateException");
-        assertThat(row.rollbacks()).hasSize(EndedRow.MOST_ROLLBACKS).allSatisfy(each -> {
+        assertThat(row.rollbacks()).hasSize(EndedRow.MAX_ROLLBACKS).allSatisfy(each -> {
             assertThat(each.name()).isEqualTo("pack");
             assertThat(each.failure()).isEqualTo("java.lang.IllegalStateException: no box");
         });

@@ -18,10 +18,10 @@ import org.slf4j.Logger;
 import org.springframework.context.ApplicationEventPublisher;
 
 /**
- * Carries out the orders of operators for durable listeners. A caller waits for 8 s at most, and the order then goes on in the background.
+ * Runs operator actions on durable listeners. A caller waits for 8 s at maximum, and the action then continues in the background.
  * Each change is logged and audited when it has ended. A failure of the database becomes the outcome. Safe for any thread.
  */
-public final class DurableOrders {
+public final class DurableActions {
 
     static final String REDELIVER_AUDIT_TYPE = "DEAD_LETTERS_GIVEN_AGAIN";
 
@@ -37,7 +37,7 @@ public final class DurableOrders {
     private final DatabaseCalls calls;
 
     /** @param hideData whether payloads and the messages of exceptions are left out */
-    public DurableOrders(DurableListeners listeners, ApplicationEventPublisher events, boolean hideData) {
+    public DurableActions(DurableListeners listeners, ApplicationEventPublisher events, boolean hideData) {
         this.listeners = listeners;
         this.events = events;
         this.hideData = hideData;
@@ -45,7 +45,7 @@ public final class DurableOrders {
     }
 
     /**
-     * The result of an order.
+     * The result of an action.
      *
      * @param count how many dead letters or listeners it has changed so far
      */
@@ -74,16 +74,16 @@ public final class DurableOrders {
 
     /** @param id of a dead letter or of its message; null for all dead letters of the listener */
     public Result redeliver(String listener, @Nullable String id, Operator operator) {
-        LetterOrder order = new LetterOrder(listener, id, listeners::redeliver, "redelivered");
-        String outcome = order.run(operator, REDELIVER_AUDIT_TYPE, "given");
-        return new Result(order.count.get(), outcome);
+        LetterAction action = new LetterAction(listener, id, listeners::redeliver, "redelivered");
+        String outcome = action.run(operator, REDELIVER_AUDIT_TYPE, "given");
+        return new Result(action.count.get(), outcome);
     }
 
     /** @param id of a dead letter or of its message; null for all dead letters of the listener */
     public Result discard(String listener, @Nullable String id, Operator operator) {
-        LetterOrder order = new LetterOrder(listener, id, listeners::discard, "discarded");
-        String outcome = order.run(operator, DISCARD_AUDIT_TYPE, "discarded");
-        return new Result(order.count.get(), outcome);
+        LetterAction action = new LetterAction(listener, id, listeners::discard, "discarded");
+        String outcome = action.run(operator, DISCARD_AUDIT_TYPE, "discarded");
+        return new Result(action.count.get(), outcome);
     }
 
     /** Refuses while a running instance has the listener. */
@@ -99,13 +99,13 @@ public final class DurableOrders {
         } catch (IllegalStateException inUse) {
             return new Result(0, "Refused: " + inUse.getMessage());
         }
-        log.warn("The listener {} of the topic {} was retired by order of {}.", listener, topic, operator.name());
+        log.warn("The listener {} of the topic {} was retired at the request of {}.", listener, topic, operator.name());
         operator.audit(events, RETIRE_AUDIT_TYPE, Map.of("topic", topic, "listener", listener));
-        return new Result(1, "The listener is retired, and its backlog is deleted. Its dead letters stay.");
+        return new Result(1, "The listener is retired, and its backlog is deleted. Its dead letters are kept.");
     }
 
     /** Redelivers or discards the stored dead letters of one listener. */
-    private final class LetterOrder {
+    private final class LetterAction {
 
         private final String listener;
         private final @Nullable String id;
@@ -115,7 +115,7 @@ public final class DurableOrders {
         private @Nullable String problem;
 
         /** @param change takes the id of a dead letter, and returns false if that is gone */
-        LetterOrder(String listener, @Nullable String id, Predicate<String> change, String verb) {
+        LetterAction(String listener, @Nullable String id, Predicate<String> change, String verb) {
             this.listener = listener;
             this.id = id;
             this.change = change;
@@ -142,11 +142,11 @@ public final class DurableOrders {
             }
             int changed = count.get();
             if (changed == 0 && problem == null) {
-                return "This instance keeps no such dead letter, and none is among the oldest 1,000 that are stored for the listener.";
+                return "This instance has no such dead letter, and none is among the oldest 1,000 that are stored for the listener.";
             }
             String outcome = changed + (changed == 1 ? " dead letter was " : " dead letters were ") + verb + "."
-                    + (problem == null ? "" : " The others stay. " + problem);
-            log.warn("{} Order of {} for the listener {}.", outcome, operator.name(), listener);
+                    + (problem == null ? "" : " The others are kept. " + problem);
+            log.warn("{} Requested by {} for the listener {}.", outcome, operator.name(), listener);
             String selected = Objects.requireNonNullElse(id, "all");
             operator.audit(
                     events,

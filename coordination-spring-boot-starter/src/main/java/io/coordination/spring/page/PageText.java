@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Parts of the sentences on the page. */
-final class Phrases {
-    private static final int MOST_FRAMES = 40;
+/** Formats parts of the texts on the page. */
+final class PageText {
+    private static final int MAX_FRAMES = 40;
     private static final Pattern LIBRARY = Pattern.compile(
             "(java|javax|jakarta|jdk|sun|com\\.(sun|zaxxer|mysql)|org\\.(springframework|apache|hibernate|postgresql|mariadb|h2)|reactor|okhttp3|okio"
                     + "|io\\.(netty|lettuce|micrometer|coordination\\.(lock|operation|runtime|spring|jdbc)))\\..*|.*\\$\\$.*");
 
-    private Phrases() {}
+    private PageText() {}
 
     static String time(long millis) {
         long seconds = millis / 1_000;
@@ -29,6 +29,15 @@ final class Phrases {
         return nodes.size() > 3 ? nodes.size() + " instances" : String.join(", ", nodes);
     }
 
+    /** Ends a sentence that tells an operator how to act without the page. */
+    static String callEndpoint(String id) {
+        return "enable and call the Actuator endpoint " + id + ".";
+    }
+
+    static String callEndpoint(String id, String node) {
+        return callEndpoint(id + " on " + node);
+    }
+
     /** The id of an annotated operation begins with its name. */
     static String operation(String name, String id) {
         return id.startsWith(name + ":") || id.startsWith(name + "#") ? id : name + " " + id;
@@ -41,7 +50,7 @@ final class Phrases {
                 .count();
         return Arrays.stream(frames)
                 .skip(Math.max(0, inJdk - 1))
-                .limit(MOST_FRAMES)
+                .limit(MAX_FRAMES)
                 .map(frame -> frame.getClassName() + "." + frame.getMethodName()
                         + (frame.getLineNumber() < 0 ? "" : ":" + frame.getLineNumber()))
                 .toList();

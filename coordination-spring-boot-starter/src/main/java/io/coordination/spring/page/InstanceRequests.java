@@ -13,7 +13,7 @@ import io.coordination.channel.WireWriter;
 import io.coordination.runtime.SanitizingLogger;
 import io.coordination.runtime.Workers;
 import io.coordination.spring.actuate.JobsView;
-import io.coordination.spring.page.Question.Answer;
+import io.coordination.spring.page.Request.Response;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
@@ -35,31 +35,31 @@ import java.util.zip.InflaterInputStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-/** Asks instances over the links, and answers them. A body is a number, an octet that is 1 for an answer, and deflated JSON. */
-final class Instances {
+/** Sends requests to other instances over the links, and handles theirs. A body is a number, an octet that is 1 for a response, and deflated JSON. */
+final class InstanceRequests {
     private static final Logger log = SanitizingLogger.named("io.coordination.page");
     private static final Destination DESTINATION = new Destination("page");
-    private static final int MOST_ROWS = 16;
-    private static final int MOST_BYTES = 60 << 10;
-    private static final int MOST_JSON = 4 << 20;
+    private static final int MAX_ROWS = 16;
+    private static final int MAX_BYTES = 60 << 10;
+    private static final int MAX_JSON_BYTES = 4 << 20;
 
     private final @Nullable Channel channel;
     private final PayloadCodec codec;
     private final SnapshotReader own;
     private final @Nullable JobsView jobs;
     private final Actions actions;
-    private final Executor looks = Workers.atMost(2, 512, "coordination-page");
+    private final Executor snapshotThreads = Workers.atMost(2, 512, "coordination-page");
 
     /** Actions have their own threads, as they may block. */
-    private final Executor orders = Workers.atMost(2, 8, "coordination-page-action");
+    private final Executor actionThreads = Workers.atMost(2, 8, "coordination-page-action");
 
     /** Reports of jobs wait for the store, and must delay neither snapshots nor actions. */
-    private final Executor jobReports = Workers.atMost(2, 64, "coordination-page-jobs");
+    private final Executor jobThreads = Workers.atMost(2, 64, "coordination-page-jobs");
 
     private final AtomicLong numbers = new AtomicLong();
-    private final Map<Long, CompletableFuture<Optional<Answer>>> open = new ConcurrentHashMap<>();
+    private final Map<Long, CompletableFuture<Optional<Response>>> pending = new ConcurrentHashMap<>();
 
-    Instances(
+    InstanceRequests(
             @Nullable Channel channel,
             PayloadCodec codec,
             SnapshotReader own,
@@ -73,61 +73,61 @@ final class Instances {
         if (channel != null) {
             channel.receive(DESTINATION, this::received);
         }
-        // Jackson takes long to learn the types, and the first view has one second
-        looks.execute(() -> read(write(new Answer(null, null, null)), Answer.class));
+        // Warms up Jackson, as the first view must also finish within a second
+        snapshotThreads.execute(() -> read(write(new Response(null, null, null)), Response.class));
     }
 
-    /** The node ids of the instances to ask, this one included. */
+    /** The node ids of the instances to query, this one included. */
     List<String> nodes() {
         return Stream.concat(
                         channel == null
                                 ? Stream.empty()
                                 : channel.members().stream()
-                                        .filter(member -> !SnapshotReader.isNewCopy(member, channel))
+                                        .filter(member -> !SnapshotReader.isNewInstance(member, channel))
                                         .map(Member::node),
                         Stream.of(own.node()))
                 .toList();
     }
 
-    /** Returns the answers that come in time. */
-    Map<String, Answer> ask(Collection<String> nodes, Question question, Duration patience) {
-        Map<String, CompletableFuture<Optional<Answer>>> asked = new HashMap<>();
-        byte[] bytes = write(question);
+    /** Returns the responses that arrive in time. */
+    Map<String, Response> send(Collection<String> nodes, Request request, Duration timeout) {
+        Map<String, CompletableFuture<Optional<Response>>> futures = new HashMap<>();
+        byte[] bytes = write(request);
         for (String node : nodes) {
             if (!node.equals(own.node())) {
                 long number = numbers.incrementAndGet();
-                CompletableFuture<Optional<Answer>> answer = new CompletableFuture<>();
-                open.put(number, answer);
-                asked.put(
+                CompletableFuture<Optional<Response>> response = new CompletableFuture<>();
+                pending.put(number, response);
+                futures.put(
                         node,
-                        answer.completeOnTimeout(Optional.empty(), patience.toMillis(), TimeUnit.MILLISECONDS)
-                                .whenComplete((any, never) -> open.remove(number)));
-                if (!send(node, number, 0, bytes)) {
-                    answer.complete(Optional.empty());
+                        response.completeOnTimeout(Optional.empty(), timeout.toMillis(), TimeUnit.MILLISECONDS)
+                                .whenComplete((any, never) -> pending.remove(number)));
+                if (!transmit(node, number, 0, bytes)) {
+                    response.complete(Optional.empty());
                 }
             }
         }
-        Map<String, Answer> answers = new TreeMap<>();
+        Map<String, Response> responses = new TreeMap<>();
         if (nodes.contains(own.node())) {
-            answers.put(own.node(), answer(question, MOST_ROWS));
+            responses.put(own.node(), handle(request, MAX_ROWS));
         }
-        asked.forEach((node, answer) -> answer.join().ifPresent(it -> answers.put(node, it)));
-        return answers;
+        futures.forEach((node, response) -> response.join().ifPresent(it -> responses.put(node, it)));
+        return responses;
     }
 
-    private Answer answer(Question question, int rows) {
-        Snapshot.Action action = question.action();
-        String job = question.job();
+    private Response handle(Request request, int rows) {
+        Snapshot.Action action = request.action();
+        String job = request.job();
         if (action != null) {
-            return new Answer(null, actions.run(action, question.user()), null);
+            return new Response(null, actions.run(action, request.user()), null);
         } else if (job != null) {
-            return new Answer(
-                    null, null, jobs == null ? null : jobs.summary(job, Question.MAX_JOBS * rows / MOST_ROWS));
+            return new Response(
+                    null, null, jobs == null ? null : jobs.summary(job, Request.MAX_JOBS * rows / MAX_ROWS));
         }
-        return new Answer(own.read(question, rows), null, null);
+        return new Response(own.read(request, rows), null, null);
     }
 
-    private boolean send(String node, long number, int kind, byte[] bytes) {
+    private boolean transmit(String node, long number, int kind, byte[] bytes) {
         WireWriter to = new WireWriter();
         to.signed(number);
         to.octet(kind);
@@ -138,45 +138,45 @@ final class Instances {
     private void received(ProcessId from, Body body) throws MalformedMessageException {
         WireReader reader = new WireReader(body) {};
         long number = reader.signed();
-        boolean isAnswer = reader.choice(1) == 1;
+        boolean isResponse = reader.choice(1) == 1;
         byte[] bytes = reader.bytes(Body.LONGEST);
-        CompletableFuture<Optional<Answer>> waiting = open.get(number);
-        if (!isAnswer) {
-            on(looks, () -> {
-                Question question = read(bytes, Question.class);
-                on(threadsFor(question), () -> reply(from, number, question));
+        CompletableFuture<Optional<Response>> waiting = pending.get(number);
+        if (!isResponse) {
+            submit(snapshotThreads, () -> {
+                Request request = read(bytes, Request.class);
+                submit(threadsFor(request), () -> reply(from, number, request));
             });
         } else if (waiting != null) {
-            on(looks, () -> waiting.complete(Optional.of(read(bytes, Answer.class))));
+            submit(snapshotThreads, () -> waiting.complete(Optional.of(read(bytes, Response.class))));
         }
     }
 
-    private Executor threadsFor(Question question) {
-        if (question.action() != null) {
-            return orders;
+    private Executor threadsFor(Request request) {
+        if (request.action() != null) {
+            return actionThreads;
         }
-        return question.job() == null ? Runnable::run : jobReports;
+        return request.job() == null ? Runnable::run : jobThreads;
     }
 
-    private void reply(ProcessId to, long number, Question question) {
-        byte[] bytes = write(answer(question, MOST_ROWS));
-        for (int rows = MOST_ROWS / 2; bytes.length > MOST_BYTES && rows > 0 && question.action() == null; rows /= 2) {
-            bytes = write(answer(question, rows));
+    private void reply(ProcessId to, long number, Request request) {
+        byte[] bytes = write(handle(request, MAX_ROWS));
+        for (int rows = MAX_ROWS / 2; bytes.length > MAX_BYTES && rows > 0 && request.action() == null; rows /= 2) {
+            bytes = write(handle(request, rows));
         }
-        boolean unused = send(to.nodeId(), number, 1, bytes);
+        boolean unused = transmit(to.nodeId(), number, 1, bytes);
     }
 
-    private static void on(Executor threads, Runnable task) {
+    private static void submit(Executor threads, Runnable task) {
         try {
             threads.execute(() -> {
                 try {
                     task.run();
                 } catch (RuntimeException failure) {
-                    log.warn("A request of the page is not answered.", failure);
+                    log.warn("A request from the page of another instance failed.", failure);
                 }
             });
         } catch (RejectedExecutionException full) {
-            log.debug("Too many requests of the page wait. It shows an instance as silent.", full);
+            log.debug("Too many page requests are queued, so one is dropped. The page shows an instance as not responding.", full);
         }
     }
 
@@ -192,7 +192,7 @@ final class Instances {
 
     private <T> T read(byte[] bytes, Class<T> type) {
         try (var json = new InflaterInputStream(new ByteArrayInputStream(bytes))) {
-            return type.cast(codec.read(json.readNBytes(MOST_JSON), type));
+            return type.cast(codec.read(json.readNBytes(MAX_JSON_BYTES), type));
         } catch (Exception e) {
             throw new IllegalArgumentException("A message of the page cannot be read.", e);
         }

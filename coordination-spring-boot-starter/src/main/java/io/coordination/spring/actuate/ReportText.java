@@ -4,19 +4,19 @@ import java.time.Duration;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** How values are written in the JSON of the endpoint. */
-final class Words {
+/** Formats values and failures for the JSON of the endpoints. */
+final class ReportText {
 
-    static final int LONGEST_FAILURE = 256;
+    static final int MAX_LENGTH = 256;
     static final String HIDDEN = "(hidden)";
 
-    private Words() {}
+    private ReportText() {}
 
     static String of(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** Class and message, shortened: a history of failures stays small. */
+    /** The class and the message, shortened so that a history of failures stays small. */
     static @Nullable String of(@Nullable Throwable failure) {
         if (failure == null) {
             return null;
@@ -27,7 +27,7 @@ final class Words {
     }
 
     static String shortened(String text) {
-        return text.length() <= LONGEST_FAILURE ? text : text.substring(0, LONGEST_FAILURE - 1) + "…";
+        return text.length() <= MAX_LENGTH ? text : text.substring(0, MAX_LENGTH - 1) + "…";
     }
 
     /** Leaves out the message of an exception that was stored as text. An exception may override {@code toString}, and then begin with data. */
@@ -37,11 +37,11 @@ final class Words {
     }
 
     static String failedCall(String source, Throwable failure, boolean hideData) {
-        return "The " + source + " call has failed: "
+        return "The " + source + " call failed: "
                 + (hideData ? failure.getClass().getName() : of(failure));
     }
 
-    static String noAnswerWithin(String source, Duration timeout) {
+    static String timedOut(String source, Duration timeout) {
         return "The " + source + " did not answer within " + timeout.toSeconds() + " s.";
     }
 }

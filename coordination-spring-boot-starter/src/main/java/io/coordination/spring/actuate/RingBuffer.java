@@ -6,21 +6,21 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
 /** A ring buffer that also counts what was added. Safe for any thread; never blocks. */
-final class Ring<T> {
+public final class RingBuffer<T> {
 
     private final AtomicReferenceArray<Entry<T>> slots;
     private final AtomicLong next = new AtomicLong();
 
-    /** @param what the name of an element, for an error message */
-    Ring(int capacity, String what) {
+    /** @param element the name of an element, for an error message */
+    public RingBuffer(int capacity, String element) {
         if (capacity < 1) {
             throw new IllegalArgumentException(
-                    "A history keeps at least one " + what + ", but was to keep " + capacity + ".");
+                    "A history must keep at least one " + element + ", but its capacity was " + capacity + ".");
         }
         slots = new AtomicReferenceArray<>(capacity);
     }
 
-    void add(T value) {
+    public void add(T value) {
         long number = next.getAndIncrement();
         slots.set(slot(number), new Entry<>(number, value));
     }
@@ -29,7 +29,7 @@ final class Ring<T> {
         return next.get();
     }
 
-    List<T> newestFirst() {
+    public List<T> newestFirst() {
         long end = next.get();
         long begin = Math.max(0, end - slots.length());
         List<T> values = new ArrayList<>((int) (end - begin));

@@ -1,0 +1,213 @@
+package io.coordination.spring.actuate;
+
+import io.coordination.discovery.Discovery;
+import io.coordination.election.InstanceCoordinator;
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.ThreadedLeaseStore;
+import io.coordination.peer.PeerState;
+import io.coordination.spring.permits.PermitLimits;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactory;
+
+/**
+ * Finds the current problems of this instance, for both the health indicator and the page. It reads only memory, so it also works while the store is
+ * unavailable. Safe for any thread.
+ *
+ * @param leaderTimeout how long a group may be without a leader
+ */
+public record Diagnosis(
+        CoordinationNode node,
+        DistributedLockManager locks,
+        @Nullable ThreadedLeaseStore store,
+        @Nullable PeerStatus peers,
+        @Nullable OperationsView operations,
+        @Nullable MessagesView messages,
+        @Nullable InstanceCoordinator coordinator,
+        @Nullable PermitLimits permits,
+        Duration leaderTimeout) {
+
+    /** The health status that a problem causes, from the mildest to the worst. */
+    public enum Status {
+        UP,
+        OUT_OF_SERVICE,
+        DOWN
+    }
+
+    /**
+     * A problem, and what an operator can do about it.
+     *
+     * @param id equal on all instances that find the same problem
+     * @param cause an error text, which may contain data of the application
+     */
+    public record Finding(
+            String id,
+            Status status,
+            String sentence,
+            String remedy,
+            @Nullable String cause) {
+
+        Finding(String id, Status status, String sentence, String remedy) {
+            this(id, status, sentence, remedy, null);
+        }
+    }
+
+    /** {@return a diagnosis of the parts that the application has} */
+    public static Diagnosis of(BeanFactory beans, Duration leaderTimeout) {
+        return new Diagnosis(
+                beans.getBean(CoordinationNode.class),
+                beans.getBean(DistributedLockManager.class),
+                beans.getBeanProvider(ThreadedLeaseStore.class).getIfUnique(),
+                beans.getBeanProvider(PeerStatus.class).getIfAvailable(),
+                beans.getBeanProvider(OperationsView.class).getIfAvailable(),
+                beans.getBeanProvider(MessagesView.class).getIfAvailable(),
+                beans.getBeanProvider(InstanceCoordinator.class).getIfUnique(),
+                beans.getBeanProvider(PermitLimits.class).getIfUnique(),
+                leaderTimeout);
+    }
+
+    /** {@return the id of the finding that another instance is unreachable} */
+    public static String unreachableId(String node) {
+        return "instance " + node;
+    }
+
+    /**
+     * {@return the problems, those that affect locks first}
+     *
+     * @param totals of the locks of this instance, which the caller has already listed
+     */
+    public List<Finding> findings(LockTotals totals) {
+        return Stream.of(
+                        unavailableStore(),
+                        voting(),
+                        leasesAtRisk(totals.atRisk()),
+                        blockedOperations(),
+                        discovery(),
+                        differentPermits(),
+                        missingLeaders(),
+                        failingListeners(),
+                        unreachableInstances())
+                .flatMap(findings -> findings)
+                .toList();
+    }
+
+    private Stream<Finding> unavailableStore() {
+        return Stream.ofNullable(store == null ? null : store.problem())
+                .map(failure -> new Finding(
+                        "store " + node.id(),
+                        Status.DOWN,
+                        "The store does not answer " + node.id() + ".",
+                        "Check the server and the connection pool. Until the store answers, no lock is granted and held leases may expire.",
+                        failure.toString()));
+    }
+
+    private Stream<Finding> voting() {
+        if (peers == null) {
+            return Stream.empty();
+        }
+        String id = "voting " + node.id();
+        PeerState state = peers.state();
+        if (state == PeerState.RECOVERING) {
+            return Stream.of(new Finding(
+                    id,
+                    Status.OUT_OF_SERVICE,
+                    node.id() + " has just started and does not vote yet.",
+                    "No action is needed. It waits until any vote from before its start has expired."));
+        } else if (state == PeerState.SUPERSEDED) {
+            return Stream.of(new Finding(
+                    id,
+                    Status.DOWN,
+                    "Another process has taken the node id " + node.id() + ".",
+                    "Give each instance its own coordination.node-id, and restart the older process."));
+        }
+        return peers.hasQuorum()
+                ? Stream.empty()
+                : Stream.of(new Finding(
+                        id,
+                        Status.DOWN,
+                        peers.describeMissingQuorum(),
+                        "Start the missing voters, or repair the network to them."));
+    }
+
+    private Stream<Finding> leasesAtRisk(int count) {
+        return count == 0
+                ? Stream.empty()
+                : Stream.of(new Finding(
+                        "renewal " + node.id(),
+                        Status.UP,
+                        node.id() + " failed to renew " + count + (count == 1 ? " lease." : " leases."),
+                        "Check the store and the network. A lease is lost if no renewal succeeds before it expires."));
+    }
+
+    private Stream<Finding> blockedOperations() {
+        return operations == null || !operations.counts().blocked()
+                ? Stream.empty()
+                : Stream.of(new Finding(
+                        "blocked " + node.id(),
+                        Status.OUT_OF_SERVICE,
+                        "Operations wait on " + node.id()
+                                + ", because operations that timed out or were canceled still occupy all slots.",
+                        "Take a thread dump to see where they hang, or restart the instance."));
+    }
+
+    private Stream<Finding> discovery() {
+        return Stream.ofNullable(peers == null ? null : peers.problem())
+                .map(problem -> new Finding(
+                        "discovery " + node.id(),
+                        Status.UP,
+                        node.id() + " cannot discover the other instances.",
+                        "The log of " + node.id() + " has the reason.",
+                        problem));
+    }
+
+    private Stream<Finding> differentPermits() {
+        return Stream.ofNullable(permits)
+                .flatMap(limits -> limits.disagreements().stream())
+                .map(it -> new Finding(
+                        "permits " + it.name(),
+                        Status.UP,
+                        it.name() + " has " + it.ours() + " permits on " + node.id() + ", but " + it.theirs() + " on "
+                                + it.node() + ".",
+                        "The larger number applies. Give all instances the same number, unless an update is in progress."));
+    }
+
+    private Stream<Finding> missingLeaders() {
+        return Stream.ofNullable(coordinator)
+                .flatMap(elections -> elections.groups().stream())
+                .filter(group -> group.leader() == null && group.unchangedFor().compareTo(leaderTimeout) >= 0)
+                .map(group -> new Finding(
+                        "leader " + group.group(),
+                        Status.UP,
+                        group.group() + " has had no leader for "
+                                + group.unchangedFor().toSeconds() + " s.",
+                        "Check that at least one instance is allowed to lead, and that it can acquire locks."));
+    }
+
+    private Stream<Finding> failingListeners() {
+        return Stream.ofNullable(messages)
+                .flatMap(view -> view.subscribers().stream())
+                .filter(it -> it.attempt() > 1)
+                .map(it -> new Finding(
+                        "retry " + node.id() + it.name(),
+                        Status.UP,
+                        it.name() + " on " + node.id() + " is retrying a message of " + it.topic() + " (attempt "
+                                + it.attempt() + ", " + it.waiting() + " more waiting).",
+                        "The log of " + node.id()
+                                + " has the exception. If the last attempt fails, the message becomes a dead letter."));
+    }
+
+    /** The status stays up. All instances report one that is cut off, so a probe would otherwise restart or drain them all. */
+    private Stream<Finding> unreachableInstances() {
+        return Stream.ofNullable(peers)
+                .flatMap(status -> status.unreachable().stream())
+                .map(other -> new Finding(
+                        unreachableId(other.node()),
+                        Status.UP,
+                        other.node() + " is registered, but cannot be reached: "
+                                + Objects.requireNonNullElse(other.problem(), "it does not respond."),
+                        Discovery.UNREACHABLE_ADVICE));
+    }
+}

@@ -1,0 +1,157 @@
+package io.coordination.spring.page;
+
+import io.coordination.causal.CrossInstanceSynchronizer;
+import io.coordination.causal.MessagesStatus;
+import io.coordination.durable.DurableListeners;
+import io.coordination.durable.ListenerBacklog;
+import io.coordination.operation.AtomicOperationExecutor;
+import io.coordination.operation.OperationCounts;
+import io.coordination.runtime.SanitizingLogger;
+import io.coordination.runtime.Workers;
+import io.coordination.spring.actuate.RingBuffer;
+import io.coordination.spring.page.Activity.Gauges;
+import io.coordination.spring.page.Activity.Sample;
+import io.coordination.time.Scheduler;
+import io.coordination.time.TimeSource;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.context.SmartLifecycle;
+
+/** Samples this instance every 5 s and keeps 15 minutes, so that the charts are full when the page is first opened. Safe for any thread. */
+public final class ActivitySampler implements SmartLifecycle {
+
+    private static final Logger log = SanitizingLogger.named("io.coordination.page");
+
+    private static final Duration INTERVAL = Duration.ofSeconds(5);
+    private static final int SAMPLES_PER_MINUTE = 12;
+    private static final int SAMPLES_PER_BACKLOG_QUERY = 6;
+
+    private final ActivityCounters counters;
+    private final TimeSource time;
+    private final Scheduler scheduler;
+    private final List<AtomicOperationExecutor> executors;
+    private final List<CrossInstanceSynchronizer> synchronizers;
+    private final @Nullable DurableListeners durable;
+    private final Executor threads = Workers.onDemand("coordination-page-sampler");
+    private final AtomicBoolean isQuerying = new AtomicBoolean();
+    private final RingBuffer<Sample> samples =
+            new RingBuffer<>((int) Activity.STEP.multipliedBy(Activity.STEPS).dividedBy(INTERVAL) + 1, "sample");
+
+    /** By topic; null until the database has answered. */
+    private volatile @Nullable Map<String, Long> storedBacklogs;
+
+    /** Identifies the time from one start to the next stop, so that a restart does not leave two timers. */
+    private volatile @Nullable Object run;
+
+    /** @param beans has the executors, synchronizers and durable listeners to sample */
+    public ActivitySampler(ActivityCounters counters, BeanFactory beans, TimeSource time, Scheduler scheduler) {
+        this.counters = counters;
+        this.time = time;
+        this.scheduler = scheduler;
+        executors =
+                beans.getBeanProvider(AtomicOperationExecutor.class).stream().toList();
+        synchronizers =
+                beans.getBeanProvider(CrossInstanceSynchronizer.class).stream().toList();
+        durable = beans.getBeanProvider(DurableListeners.class).getIfUnique();
+        samples.add(new Sample(time.nanos(), Activity.Counts.ZERO, Gauges.ZERO));
+    }
+
+    @Override
+    public void start() {
+        Object started = new Object();
+        run = started;
+        schedule(started, 0, Duration.ZERO);
+    }
+
+    @Override
+    public void stop() {
+        run = null;
+    }
+
+    @Override
+    public boolean isRunning() {
+        return run != null;
+    }
+
+    /** Reads only memory. */
+    Activity read(int maxContended) {
+        List<Sample> all = new ArrayList<>(samples.newestFirst());
+        Sample now = sample();
+        all.add(0, now);
+        return new Activity(Activity.steps(all), now.gauges(), counters.contended.top(maxContended));
+    }
+
+    /** @param byTopic the numbers of durable messages that wait, as just read from the database */
+    void updateStoredBacklogs(Map<String, Long> byTopic) {
+        storedBacklogs = byTopic;
+    }
+
+    /** Does not run on the timer itself, which renews leases and must not wait for the lock of another part. */
+    private void schedule(Object started, long number, Duration delay) {
+        Scheduler.Scheduled unused =
+                scheduler.at(time.nanos() + delay.toNanos(), () -> threads.execute(() -> tick(started, number)));
+    }
+
+    private void tick(Object started, long number) {
+        if (!started.equals(run)) {
+            return;
+        }
+        if (number > 0 && number % SAMPLES_PER_MINUTE == 0) {
+            counters.contended.startNextMinute();
+        }
+        DurableListeners listeners = durable;
+        if (listeners != null && number % SAMPLES_PER_BACKLOG_QUERY == 0 && isQuerying.compareAndSet(false, true)) {
+            threads.execute(() -> queryStoredBacklogs(listeners));
+        }
+        try {
+            samples.add(sample());
+        } finally {
+            schedule(started, number + 1, INTERVAL);
+        }
+    }
+
+    private void queryStoredBacklogs(DurableListeners listeners) {
+        try {
+            updateStoredBacklogs(listeners.backlogs().stream()
+                    .collect(Collectors.toMap(ListenerBacklog::topic, ListenerBacklog::messages, Long::sum)));
+        } catch (RuntimeException failure) {
+            log.debug("The backlog could not be read. Its chart keeps the previous value.", failure);
+        } finally {
+            isQuerying.set(false);
+        }
+    }
+
+    private Sample sample() {
+        Map<String, Long> stored = storedBacklogs;
+        Gauges gauges = new Gauges(
+                counters.waiters(),
+                executors.stream().mapToLong(it -> queued(it.counts())).sum(),
+                synchronizers.stream()
+                        .mapToLong(it -> backlog(it.status(), stored))
+                        .sum(),
+                stored == null ? null : stored.values().stream().reduce(0L, Long::sum));
+        return new Sample(time.nanos(), counters.totals(), gauges);
+    }
+
+    private static long queued(OperationCounts counts) {
+        return counts.waiting()
+                + counts.queued().values().stream().mapToLong(Integer::longValue).sum();
+    }
+
+    /** Leaves out durable topics, as the stored backlog already includes their messages. */
+    private static long backlog(MessagesStatus status, @Nullable Map<String, Long> stored) {
+        return status.heldBackMessages()
+                + status.subscribers().stream()
+                        .filter(it -> stored == null || !stored.containsKey(it.topic()))
+                        .mapToLong(MessagesStatus.SubscriberProgress::waiting)
+                        .sum();
+    }
+}

@@ -1,0 +1,96 @@
+package io.coordination.spring.page;
+
+import io.coordination.spring.page.Activity.Contention;
+import io.coordination.spring.page.Activity.Gauges;
+import io.coordination.spring.page.Activity.Step;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Sums the {@link Activity} of all instances, for the charts and the table of contended locks. */
+final class ActivitySection {
+
+    private static final int MAX_CONTENDED = 10;
+
+    /**
+     * @param points the oldest first; the last one ends now
+     * @param withoutData instances of release 0.2, which send no activity
+     */
+    record Charts(long stepMillis, List<Point> points, Now now, List<String> withoutData) {}
+
+    /** @param waitMillis the mean over the acquisitions */
+    record Point(
+            double locksPerSecond,
+            long acquisitions,
+            double waitMillis,
+            long waiters,
+            long queued,
+            long backlog,
+            long failures) {}
+
+    record Now(long waiters, long queued, long backlog) {}
+
+    /** @param failed waits that ended without the lock */
+    record ContendedLock(String lock, long waits, long failed, double totalMillis, double maxMillis) {}
+
+    private final List<Activity> activities;
+    private final List<String> withoutData;
+
+    /** @param self comes first, because it has just read the stored backlog */
+    ActivitySection(Collection<Snapshot> all, String self) {
+        activities = all.stream()
+                .sorted(Comparator.comparing(snapshot -> !snapshot.node().equals(self)))
+                .flatMap(snapshot -> Stream.ofNullable(snapshot.activity()))
+                .toList();
+        withoutData = all.stream()
+                .filter(snapshot -> snapshot.activity() == null)
+                .map(Snapshot::node)
+                .toList();
+    }
+
+    Charts charts() {
+        int length = activities.stream().mapToInt(it -> it.steps().size()).max().orElse(0);
+        List<Point> points = new ArrayList<>();
+        for (int age = Math.min(length, Activity.STEPS) - 1; age >= 0; age--) {
+            points.add(point(age));
+        }
+        Gauges now = activities.stream().map(Activity::now).reduce(Gauges.ZERO, Gauges::plus);
+        return new Charts(
+                Activity.STEP.toMillis(), points, new Now(now.waiters(), now.queued(), now.totalBacklog()), withoutData);
+    }
+
+    private Point point(int age) {
+        Step sum = activities.stream()
+                .filter(it -> age < it.steps().size())
+                .map(it -> it.steps().get(age))
+                .reduce(Step.EMPTY, Step::plus);
+        Activity.Counts counts = sum.counts();
+        return new Point(
+                Math.round(sum.locksPerSecond() * 100) / 100.0,
+                counts.acquisitions(),
+                counts.acquisitions() == 0 ? 0 : millis(counts.waitMicros() / counts.acquisitions()),
+                sum.peak().waiters(),
+                sum.peak().queued(),
+                sum.peak().totalBacklog(),
+                counts.failures());
+    }
+
+    List<ContendedLock> contendedLocks(PageSettings settings) {
+        List<Contention> all =
+                activities.stream().flatMap(it -> it.contended().stream()).toList();
+        return Contention.top(all, MAX_CONTENDED).stream()
+                .map(it -> new ContendedLock(
+                        (it.name() + " " + (it.key() == null ? "(other keys)" : settings.shown(it.key()))).strip(),
+                        it.waits(),
+                        it.failed(),
+                        millis(it.totalMicros()),
+                        millis(it.maxMicros())))
+                .toList();
+    }
+
+    private static double millis(long micros) {
+        return micros / 1_000.0;
+    }
+}

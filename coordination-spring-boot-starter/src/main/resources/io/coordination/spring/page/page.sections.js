@@ -1,0 +1,182 @@
+// Turns the JSON of the endpoint into the content of each card. A function returns an empty list if there is nothing to show.
+
+function disclosure(summary, details, ...more) {
+  const pairs = Object.entries(details).flatMap(([name, value]) => [element('dt', {}, name), element('dd', {}, value)]);
+  return element('details', {}, summary, element('dl', {}, ...pairs), ...more);
+}
+
+function problem({ id, sentence, remedy, alternative, details, action }) {
+  const control = button(action, sentence);
+  return element('article', { key: id, class: 'card problem' },
+    element('h3', {}, sentence),
+    element('p', {}, control || !alternative ? remedy : `${remedy} ${alternative}`),
+    control,
+    Object.keys(details).length ? disclosure(element('summary', {}, 'Details'), details) : null);
+}
+
+function share(value, maximum, text) {
+  const bar = svg('svg', { class: 'share', viewBox: '0 0 100 1', preserveAspectRatio: 'none', 'aria-hidden': 'true' },
+    svg('rect', { width: `${100 * value / (maximum || 1)}`, height: 1 }));
+  return element('span', {}, bar, text);
+}
+
+const contendedLocks = (all) => table('Most contended locks', all, {
+  Lock: (it) => it.lock,
+  'Total wait': (it) => share(it.totalMillis, all[0].totalMillis, time(it.totalMillis)),
+  Waits: (it) => number(it.waits),
+  'Mean wait': (it) => time(it.totalMillis / it.waits),
+  'Longest wait': (it) => time(it.maxMillis),
+  'Not acquired': (it) => (it.failed ? badge(number(it.failed), 'bad') : ''),
+});
+
+function lock({ id, lock, heldBy, millis, waiting, waiters, details, action }) {
+  const node = (text) => element('span', { class: 'node' }, text);
+  const edge = (text) => element('span', { class: text && 'edge' }, text);
+  const graph = element('summary', { class: 'graph' },
+    element('span', {}, ...waiters.map(node), waiting > waiters.length ? `and ${waiting - waiters.length} more` : null),
+    edge(waiting ? 'waiting for' : ''), element('b', { class: 'node' }, lock), edge(`held for ${time(millis)} by`), node(heldBy ?? 'unknown'));
+  return element('article', { key: id }, disclosure(graph, details, button(action, `${lock}.`)));
+}
+
+/** The card has the search field, so it stays while that is in use. */
+function locks(all) {
+  const search = byId('search');
+  if (all.length) return all.map(lock);
+  return search.value || search === document.activeElement ? [note('No matching lock is held or awaited.')] : [];
+}
+
+const permits = (all) => table('Permits', all, {
+  Lock: (it) => `${it.name} ${it.key}`.trim(),
+  'In use': (it) => share(it.held, it.permits, `${it.held} of ${it.permits}`),
+  Waiters: (it) => it.waiting || '',
+});
+
+const outcome = (run) => badge(run.outcome, { failed: 'bad', crashed: 'bad', succeeded: 'good' }[run.outcome] ?? 'plain');
+
+function jobState({ running, failures, overdue, keepsFailing }) {
+  const parts = [overdue && 'overdue', failures && `${failures} failed in a row`, running && `running on ${running.instance} for ${duration(running.duration)}`];
+  return badge(parts.filter(Boolean).join(', ') || 'idle', overdue || keepsFailing ? 'bad' : running ? 'busy' : 'plain');
+}
+
+const historyButton = (name) => element('button', { onclick: () => showHistory(name), 'aria-label': `History: ${name}` }, 'History');
+
+const scheduledJobs = ({ jobs, complete }) => [
+  ...(complete ? [] : [note('Some jobs are not listed.')]),
+  ...table('Jobs', jobs, {
+    Job: (it) => it.name,
+    State: jobState,
+    Schedules: (it) => it.schedules.join(', '),
+    Instances: (it) => it.instances,
+    'Last run': ({ lastRun }) => lastRun && element('span', {}, `${date(lastRun.startedAt)} on ${lastRun.instance} `, outcome(lastRun)),
+    'Last success': (it) => it.lastSuccess && date(it.lastSuccess),
+    'Next run': (it) => it.nextRun && date(it.nextRun),
+    Actions: (it) => buttonRow(historyButton(it.name), button(it.action, `${it.name}.`)),
+  }),
+];
+
+function runs({ running, history = [] } = {}) {
+  const all = [running, ...history].filter(Boolean);
+  return all.length ? table('Runs', all, {
+    Tick: (it) => date(it.tick),
+    Cause: (it) => (it.attempt > 1 ? `${it.cause}, attempt ${it.attempt}` : it.cause),
+    Instance: (it) => it.instance,
+    Started: (it) => date(it.startedAt),
+    Duration: (it) => duration(it.duration),
+    Outcome: outcome,
+    Failure: (it) => it.failure,
+  }) : [note('This job has not run yet.')];
+}
+
+const durableOperations = ({ now, stuck }) => [
+  ...(now?.open ? [note(`On all instances: ${now.open} open, ${now.stuck} of them stuck.`)] : []),
+  ...table('Stuck operations', stuck, {
+    'Stuck operation': (it) => it.operation,
+    Started: (it) => `${date(it.startedAt)} on ${it.node}`,
+    Attempts: (it) => it.tries,
+    'Next attempt': (it) => it.nextTry,
+    Problem: (it) => it.problem,
+    Actions: (it) => buttons(it.actions, `${it.operation}.`),
+  }),
+];
+
+const operations = (all) => table('Running and queued operations', all, {
+  Operation: (it) => it.name,
+  Key: (it) => it.key,
+  Instance: (it) => it.node,
+  State: (it) => badge(it.state, it.state === 'running' ? 'busy' : 'plain'),
+  Age: (it) => time(it.millis),
+  Thread: (it) => it.thread,
+});
+
+const durableListeners = (all) => table('Durable listeners', all, {
+  Listener: (it) => it.listener || 'no listener',
+  Topic: (it) => it.topic,
+  Runs: (it) => it.listener && (it.oncePerApplication ? 'once per application' : 'on each instance'),
+  Instances: (it) => instanceList(it.instances) || badge('none', 'bad'),
+  Backlog: (it) => number(it.messages),
+  Oldest: (it) => (it.messages ? time(it.millis) : ''),
+  'Dead letters': (it) => (it.deadLetters ? badge(number(it.deadLetters), 'bad') : ''),
+  Actions: (it) => buttons(it.actions, `${it.listener} of ${it.topic}: backlog ${it.messages}, dead letters ${it.deadLetters}.`),
+});
+
+/** Only stored dead letters have a time and actions. */
+const deadLetters = (label, all) => table(label, all, {
+  Message: (it) => it.message,
+  Topic: (it) => it.topic,
+  Listener: (it) => it.subscriber,
+  Instance: (it) => it.node,
+  Failed: (it) => it.at && date(it.at),
+  Failure: (it) => it.failure,
+  Actions: (it) => buttons(it.actions ?? [], `${it.message} for ${it.subscriber}.`),
+});
+
+const instances = (all) => table('Instances', all, {
+  Instance: (it) => it.node,
+  State: (it) => (it.answers ? badge('up', 'good') : badge('not responding', 'bad')),
+  Version: (it) => (it.version === 'unknown' ? '' : it.version),
+  'Held locks': (it) => (it.answers ? number(it.held) : ''),
+  Waiters: (it) => (it.answers ? number(it.waiting) : ''),
+  Links: (it) => it.links.map((link) => `${link.node} ${link.up ? 'through the store' : 'down'}`).join(', '),
+  'Recovered operations': (it) => it.recovered || '',
+});
+
+const leaders = (all) => table('Leaders', all, {
+  Group: (it) => it.group,
+  Leader: (it) => it.node,
+  Term: (it) => it.term,
+  'Leading for': (it) => time(it.millis),
+  Actions: (it) => button(it.action, `${it.group}.`),
+});
+
+const states = (all) => table('State machines', all, {
+  Name: (it) => it.name,
+  Instance: (it) => it.node,
+  State: (it) => it.state,
+  Version: (it) => it.version,
+});
+
+function events(all, instanceCount) {
+  return table('Events', all, {
+    Event: (it) => it.text,
+    When: (it) => `${time(it.millis)} ago`,
+    'Reported by': ({ nodes }) => (nodes.length > 1 && nodes.length === instanceCount ? 'all instances' : instanceList(nodes)),
+  });
+}
+
+/** The content of the cards, by the id of its element. */
+const sections = (all) => ({
+  problems: all.problems.map(problem),
+  contendedLocks: contendedLocks(all.contendedLocks),
+  locks: locks(all.locks),
+  permits: permits(all.permits),
+  scheduledJobs: all.scheduledJobs ? scheduledJobs(all.scheduledJobs) : [],
+  durableOperations: all.durableOperations ? durableOperations(all.durableOperations) : [],
+  operations: operations(all.operations),
+  durableListeners: durableListeners(all.durableListeners),
+  storedDeadLetters: deadLetters('Stored dead letters', all.storedDeadLetters),
+  deadLetters: deadLetters('Dead letters in memory', all.deadLetters),
+  instances: instances(all.instances),
+  leaders: leaders(all.leaders),
+  states: states(all.states),
+  events: events(all.events, all.instances.length),
+});
