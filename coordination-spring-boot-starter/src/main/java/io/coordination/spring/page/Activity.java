@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * clocks.
  *
  * @param steps the latest first; fewer than {@value #STEPS} if the instance is younger
+ * @param contended only waits that have ended
  */
 record Activity(List<Step> steps, Gauges now, List<Contention> contended) {
 
@@ -91,12 +92,17 @@ record Activity(List<Step> steps, Gauges now, List<Contention> contended) {
     record Sample(long nanos, Counts totals, Gauges gauges) {}
 
     /**
-     * The finished waits for one lock.
+     * The waits for one lock.
      *
      * @param key null for the keys of this name that were not counted separately
      * @param failed waits that ended without the lock
      */
     record Contention(String name, @Nullable String key, long waits, long failed, long totalMicros, long maxMicros) {
+
+        /** A single wait. */
+        static Contention of(String name, @Nullable String key, long micros, boolean failed) {
+            return new Contention(name, key, 1, failed ? 1 : 0, micros, micros);
+        }
 
         Contention plus(Contention other) {
             return new Contention(

@@ -39,14 +39,14 @@ public final class ActivityCounters implements LockObserver, OperationObserver, 
 
     @Override
     public void waiting(Resource resource) {
-        if (!LockReader.isInternal(resource)) {
+        if (!LockReader.isInternal(resource.name())) {
             waiters.increment();
         }
     }
 
     @Override
     public void acquired(Resource resource, FencingToken token, Duration waited, boolean hasWaited) {
-        if (LockReader.isInternal(resource)) {
+        if (LockReader.isInternal(resource.name())) {
             return;
         }
         long micros = waited.toNanos() / 1_000;
@@ -60,7 +60,7 @@ public final class ActivityCounters implements LockObserver, OperationObserver, 
 
     @Override
     public void notAcquired(Resource resource, Duration waited, boolean hasWaited, @Nullable Reason reason) {
-        if (LockReader.isInternal(resource)) {
+        if (LockReader.isInternal(resource.name())) {
             return;
         }
         if (hasWaited) {

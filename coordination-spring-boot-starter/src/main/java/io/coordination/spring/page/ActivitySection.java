@@ -36,6 +36,7 @@ final class ActivitySection {
     record ContendedLock(String lock, long waits, long failed, double totalMillis, double maxMillis) {}
 
     private final List<Activity> activities;
+    private final List<Contention> ongoingWaits;
     private final List<String> withoutData;
 
     /** @param self comes first, because it has just read the stored backlog */
@@ -43,6 +44,12 @@ final class ActivitySection {
         activities = all.stream()
                 .sorted(Comparator.comparing(snapshot -> !snapshot.node().equals(self)))
                 .flatMap(snapshot -> Stream.ofNullable(snapshot.activity()))
+                .toList();
+        ongoingWaits = all.stream()
+                .flatMap(snapshot -> snapshot.locks().stream())
+                .filter(lock -> !LockReader.isInternal(lock.name()))
+                .flatMap(lock -> lock.waiters().stream()
+                        .map(waiter -> Contention.of(lock.name(), lock.key(), waiter.millis() * 1_000, false)))
                 .toList();
         withoutData = all.stream()
                 .filter(snapshot -> snapshot.activity() == null)
@@ -77,9 +84,10 @@ final class ActivitySection {
                 counts.failures());
     }
 
+    /** Includes the ongoing waits, or a lock whose holder hangs would be missing. */
     List<ContendedLock> contendedLocks(PageSettings settings) {
         List<Contention> all =
-                activities.stream().flatMap(it -> it.contended().stream()).toList();
+                Stream.concat(activities.stream().flatMap(it -> it.contended().stream()), ongoingWaits.stream()).toList();
         return Contention.top(all, MAX_CONTENDED).stream()
                 .map(it -> new ContendedLock(
                         (it.name() + " " + (it.key() == null ? "(other keys)" : settings.shown(it.key()))).strip(),

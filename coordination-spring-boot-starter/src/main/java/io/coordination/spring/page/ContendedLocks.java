@@ -35,7 +35,7 @@ final class ContendedLocks {
         Minute minute = current;
         Resource lock = withoutPermitNumber(resource);
         boolean byKey = hasCapacity(minute.byKey, lock);
-        Contention wait = new Contention(lock.name(), byKey ? lock.key() : null, 1, failed ? 1 : 0, micros, micros);
+        Contention wait = Contention.of(lock.name(), byKey ? lock.key() : null, micros, failed);
         if (byKey) {
             minute.byKey.merge(lock, wait, Contention::plus);
         } else if (hasCapacity(minute.otherKeysByName, lock.name())) {

@@ -64,12 +64,11 @@ record LockReader(
     }
 
     private boolean matches(Resource resource, String search) {
-        return search.isEmpty() ? !isInternal(resource) : settings.shown(resource).contains(search);
+        return search.isEmpty() ? !isInternal(resource.name()) : settings.shown(resource).contains(search);
     }
 
-    /** Whether the starter takes this lock for itself. Candidates wait for the lock of a leader all the time, which is no contention. */
-    static boolean isInternal(Resource resource) {
-        String name = resource.name();
+    /** Whether the starter takes the locks of this name for itself. Candidates wait for the lock of a leader all the time, which is no contention. */
+    static boolean isInternal(String name) {
         return name.equals("leader") || name.equals("election") || name.startsWith("coordination-");
     }
 

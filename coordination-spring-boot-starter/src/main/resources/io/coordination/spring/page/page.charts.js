@@ -31,7 +31,7 @@ function chart({ points, stepMillis }, { field, title, figure, unit, format = nu
     element('figcaption', {}, element('h3', {}, title), element('b', {}, format(figure)), ' ', element('span', { class: 'quiet' }, unit)),
     svg('svg', { viewBox: `0 0 ${CHART_STEPS} ${CHART_HEIGHT}`, preserveAspectRatio: 'none', role: 'img', 'aria-label': description },
       ...bars(values, peak, format, stepMillis)),
-    element('p', { class: 'axis', 'aria-hidden': 'true' }, element('span', {}, '15 min'), element('span', {}, `peak ${format(peak)}`)));
+    element('p', { class: 'axis', 'aria-hidden': 'true' }, element('span', {}, '−15 min'), element('span', {}, `peak ${format(peak)}`)));
 }
 
 function charts(data) {

@@ -18,7 +18,6 @@ function facts({ instances, scheduledJobs, durableOperations, durableListeners }
   const deadLetters = sum(durableListeners, (it) => it.deadLetters);
   return [
     `${instances.filter((it) => it.answers).length} of ${count(instances.length, 'instance')} up`,
-    `${count(sum(instances, (it) => it.held), 'lock')} held`,
     scheduledJobs && count(scheduledJobs.jobs.length, 'job'),
     open && count(open, 'open durable operation'),
     deadLetters && count(deadLetters, 'stored dead letter'),

@@ -91,7 +91,8 @@ const durableOperations = ({ now, stuck }) => [
   ...(now?.open ? [note(`On all instances: ${now.open} open, ${now.stuck} of them stuck.`)] : []),
   ...table('Stuck operations', stuck, {
     'Stuck operation': (it) => it.operation,
-    Started: (it) => `${date(it.startedAt)} on ${it.node}`,
+    Started: (it) => date(it.startedAt),
+    Instance: (it) => it.node,
     Attempts: (it) => it.tries,
     'Next attempt': (it) => it.nextTry,
     Problem: (it) => it.problem,

@@ -48,7 +48,7 @@ class ActuatorOverHttpTests {
     private DistributedLockManager locks;
 
     @Test
-    void theEndpointTellsWhoHoldsWhatAndWhoWaits() throws Exception {
+    void theEndpointListsHoldersAndWaiters() throws Exception {
         Resource seat = Resource.of("held", "row 1/seat:2");
         CompletableFuture<Lease> waiter;
         try (Lease lease = locks.acquire(seat)) {
@@ -101,7 +101,7 @@ class ActuatorOverHttpTests {
     }
 
     @Test
-    void theHistoryTellsTheLatestFirstAndHowEachEnded() throws Exception {
+    void theHistoryListsEndedLeasesLatestFirst() throws Exception {
         locks.acquire(Resource.of("past", "released")).close();
         CompletableFuture<Object> lost = new CompletableFuture<>();
         try (Lease lease = locks.acquire(
@@ -158,14 +158,14 @@ class ActuatorOverHttpTests {
     }
 
     @Test
-    void nobodyTakesALockAwayUnlessAccessToThatWasGiven() throws Exception {
+    void releaseByForceIsOffByDefault() throws Exception {
         assertThat(get("/actuator").path("_links").propertyNames())
                 .contains("coordination")
                 .doesNotContain("lockrelease");
     }
 
     @Test
-    void healthSaysHowFarTheLocksReachAndHowManyThereAre() throws Exception {
+    void healthReportsTheScopeAndTheNumberOfLocks() throws Exception {
         try (Lease lease = locks.acquire(Resource.named("health"))) {
             lease.ensureHeld();
             JsonNode component = get("/actuator/health").path("components").path("coordination");

@@ -48,7 +48,7 @@ class DeadLettersOverHttpTests {
     private Application application;
 
     @Test
-    void onlyTheSubscriberThatHasFailedIsGivenItsLettersAgain() throws Exception {
+    void deadLettersAreRedeliveredOnlyToTheFailedSubscriber() throws Exception {
         messages.publish("sales", "A-1");
         MessageId second =
                 messages.publish("sales", "A-2").toCompletableFuture().join();
@@ -76,7 +76,7 @@ class DeadLettersOverHttpTests {
                 .hasSize(3)
                 .allSatisfy(event -> assertThat(event.getType()).isEqualTo(DeadLettersEndpoint.AUDIT_TYPE));
         assertThat(giveAgain("""
-                {"subscriber": "books"}""").path("outcome").asString()).contains("keeps no such dead letter");
+                {"subscriber": "books"}""").path("outcome").asString()).contains("has no such dead letter");
     }
 
     private JsonNode giveAgain(String what) throws Exception {

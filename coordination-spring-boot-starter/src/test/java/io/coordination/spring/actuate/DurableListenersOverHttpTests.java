@@ -119,7 +119,7 @@ class DurableListenersOverHttpTests {
     }
 
     @Test
-    void anOrderTakesEachOfMoreThanAThousandLettersOnceAlthoughTheyFailAgain() throws Exception {
+    void redeliverAllTakesEachOfOverAThousandLettersOnceEvenIfTheyFailAgain() throws Exception {
         startWeb(ALLOW_ORDERS);
         Shipping shipping = startWorker("--logging.level.io.coordination=off").getBean(Shipping.class);
         failToShip(web, 1_050);
@@ -151,7 +151,7 @@ class DurableListenersOverHttpTests {
             assertThat(row.path("instances")).isEmpty();
             assertThat(sentences())
                     .anyMatch(it -> it.startsWith("No running instance has the listener shipping of sales; 2 messages"))
-                    .anyMatch(it -> it.startsWith("returns has no registered listener; 1 message waits"));
+                    .anyMatch(it -> it.startsWith("returns has no registered listener; 1 message is waiting"));
             assertThat(meters().find("coordination.messages.backlog")
                             .tags("topic", "sales", "listener", "shipping")
                             .gauges())
@@ -173,12 +173,12 @@ class DurableListenersOverHttpTests {
         });
         assertThat(audited()).containsExactly("LISTENER_RETIRED");
         assertThat(post("deadletters", ALL_OF_SHIPPING).path("outcome").asString())
-                .contains("The others stay", "has no listener");
+                .contains("The others are kept", "has no listener");
         assertThat(discard("subscriber=shipping&all=true")).isOne();
     }
 
     @Test
-    void hiddenDataAppearsNowhereAndOrdersAreOffByDefault() throws Exception {
+    void hiddenDataAppearsNowhereAndActionsAreOffByDefault() throws Exception {
         startWeb("--coordination.page.hide-data=true", "--management.endpoint.deadletters.access=read-only");
         startWorker("--coordination.page.hide-data=true");
         failToShip(web, 1);
@@ -222,7 +222,7 @@ class DurableListenersOverHttpTests {
     void aFailureOfTheDatabaseIsReportedWithoutItsMessageIfDataIsHidden() throws Exception {
         startWeb("--coordination.page.hide-data=true", "--management.endpoint.deadletters.access=unrestricted");
         web.getBean(JdbcTemplate.class).execute("alter table coordination_outbox_dead_letter drop column payload");
-        String failure = "The database call has failed: io.coordination.jdbc.FeatureTables$BadTableException";
+        String failure = "The database call failed: io.coordination.jdbc.FeatureTables$BadTableException";
 
         eventually(() -> {
             assertThat(get("coordination").at("/durable/problem").asString()).isEqualTo(failure);

@@ -9,7 +9,7 @@ import java.net.http.HttpResponse;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Asks an actuator endpoint to do something, as an operator does. */
+/** Calls a write operation of an Actuator endpoint, as an operator does. */
 final class EndpointRequest {
 
     private static final HttpClient CLIENT = HttpClient.newHttpClient();

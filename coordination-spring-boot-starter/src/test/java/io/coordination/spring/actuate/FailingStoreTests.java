@@ -1,5 +1,6 @@
 package io.coordination.spring.actuate;
 
+import tools.jackson.databind.JsonNode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
@@ -77,9 +78,20 @@ class FailingStoreTests {
         String overview = await().atMost(Duration.ofMinutes(1))
                 .until(
                         () -> JsonMapper.shared().writeValueAsString(page.overview(null)),
-                        json -> json.contains("does not find the other instances"));
+                        json -> json.contains("cannot discover the other instances"));
 
-        assertThat(overview).contains("did not answer the last call").doesNotContain("bad SQL grammar");
+        assertThat(overview).contains("The store does not answer").doesNotContain("bad SQL grammar");
+    }
+
+    @Test
+    void healthAndThePageReportTheSameProblem(
+            @Autowired CoordinationPageEndpoint page, @Autowired HealthIndicator coordinationHealthIndicator) {
+        JsonNode problem = JsonMapper.shared().valueToTree(page.overview(null)).at("/problems/0");
+
+        assertThat(problem.path("id").asString()).startsWith("store ");
+        assertThat(coordinationHealthIndicator.health().getDetails().get("problems"))
+                .asString()
+                .contains(problem.path("sentence").asString(), problem.path("remedy").asString());
     }
 
     @Configuration(proxyBeanMethods = false)

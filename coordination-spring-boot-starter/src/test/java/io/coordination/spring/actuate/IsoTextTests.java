@@ -20,7 +20,7 @@ class IsoTextTests {
     }
 
     @Test
-    void everyTimeInAnAnswerIsMarked() {
+    void everyTimeFieldInAResponseIsAnnotated() {
         assertThat(new ClassFileImporter()
                         .withImportOption(new ImportOption.DoNotIncludeTests()).importPackagesOf(IsoText.class).stream()
                                 .filter(type ->

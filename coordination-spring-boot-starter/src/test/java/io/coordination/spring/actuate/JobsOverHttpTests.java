@@ -29,7 +29,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** An operator looks after scheduled jobs. They are due only on leap days, so only orders start runs. */
+/** An operator manages scheduled jobs. They are due only on leap days, so only the operator starts runs. */
 @Timeout(180)
 class JobsOverHttpTests {
 

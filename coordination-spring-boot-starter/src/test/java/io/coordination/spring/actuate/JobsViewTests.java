@@ -56,7 +56,7 @@ class JobsViewTests {
     }
 
     @Test
-    void aJobBecomesOverdueAndKeepsItsHistoryWhileTheStoreIsAway() {
+    void aJobBecomesOverdueAndKeepsItsHistoryWhileTheStoreIsUnavailable() {
         instance.add("archive", SUCCESS);
         instance.time.advance(Duration.ofSeconds(1));
         eventually(() -> assertThat(report(1).problem()).isNull());
@@ -65,7 +65,7 @@ class JobsViewTests {
         instance.time.advance(Duration.ofMinutes(3));
 
         eventually(() -> assertThat(report(1).problem())
-                .isEqualTo("The store call has failed: java.lang.IllegalStateException"));
+                .isEqualTo("The store call failed: java.lang.IllegalStateException"));
         JobRow job = report(1).jobs().get(0);
         assertThat(job.overdue()).isTrue();
         assertThat(job.history()).extracting(RunRow::outcome).containsExactly("succeeded");

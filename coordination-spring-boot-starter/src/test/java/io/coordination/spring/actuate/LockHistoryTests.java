@@ -31,7 +31,7 @@ class LockHistoryTests {
     }
 
     @Test
-    void theOldestIsForgottenWhenThereIsNoRoom() {
+    void theOldestIsDroppedWhenTheHistoryIsFull() {
         LockHistory history = new LockHistory(3);
         for (int token = 1; token <= 7; token++) {
             history.ended(lease(token, null));
@@ -42,7 +42,7 @@ class LockHistoryTests {
     }
 
     @Test
-    void lostLeasesAreCountedApart() {
+    void lostLeasesAreCountedSeparately() {
         LockHistory history = new LockHistory();
         history.ended(lease(1, null));
         history.ended(lease(2, LeaseLoss.Reason.EXPIRED));
@@ -77,7 +77,7 @@ class LockHistoryTests {
     }
 
     @Test
-    void aHistoryWithoutRoomIsRefused() {
+    void aCapacityOfZeroIsRejected() {
         assertThatIllegalArgumentException().isThrownBy(() -> new LockHistory(0));
     }
 

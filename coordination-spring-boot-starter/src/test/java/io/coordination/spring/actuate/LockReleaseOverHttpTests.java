@@ -54,7 +54,7 @@ class LockReleaseOverHttpTests {
     private Application application;
 
     @Test
-    void theHolderIsToldOthersAreServedAndItsWritesAreRefusedBeforeAnybodyElseHasWritten() throws Exception {
+    void releaseNotifiesTheHolderServesWaitersAndRejectsStaleWrites() throws Exception {
         Lease hung = locks.acquire(SEAT);
 
         JsonNode answer = release("""
@@ -62,7 +62,7 @@ class LockReleaseOverHttpTests {
 
         assertThat(answer.path("released").asBoolean()).isTrue();
         assertThat(answer.path("token").asString()).isEqualTo(hung.token().toString());
-        assertThat(answer.path("outcome").asString()).contains("goes on", "refused where its token is checked");
+        assertThat(answer.path("outcome").asString()).contains("keeps running", "rejected only where its fencing token is checked");
         assertThat(hung.state()).isEqualTo(LeaseState.LOST);
         assertThatThrownBy(() -> write(hung)).isInstanceOf(StaleTokenException.class);
         try (Lease next = locks.acquire(SEAT, LockOptions.defaults().withWaitAtMost(Duration.ZERO))) {
@@ -77,12 +77,12 @@ class LockReleaseOverHttpTests {
     }
 
     @Test
-    void whoAsksForALockThatIsNotHeldHereIsToldSo() throws Exception {
+    void releasingALockThatIsNotHeldChangesNothing() throws Exception {
         JsonNode answer = release("""
                 {"name": "nobodys"}""");
 
         assertThat(answer.path("released").asBoolean()).isFalse();
-        assertThat(answer.path("outcome").asString()).isEqualTo("Nobody holds this lock.");
+        assertThat(answer.path("outcome").asString()).isEqualTo("The lock is not held.");
     }
 
     private void write(Lease lease) {

@@ -60,12 +60,12 @@ class MessagesOverHttpTests {
     private MessageHistory history;
 
     @BeforeEach
-    void standsAsItDoes() {
+    void joinTheCluster() {
         synchronizer.setStatus(status(State.JOINED, new MemberProgress(BOX_B, true, true, 1, 2)));
     }
 
     @Test
-    void theEndpointTellsHowFarEverybodyIsAndWhatWaitsForWhat() throws Exception {
+    void theEndpointReportsProgressAndHeldBackMessages() throws Exception {
         JsonNode section = messages("");
 
         assertThat(section.propertyNames())
@@ -94,7 +94,7 @@ class MessagesOverHttpTests {
     }
 
     @Test
-    void theEndpointTellsWhatCouldNotBeHandledAndWhatWasNotGiven() throws Exception {
+    void theEndpointReportsDeadLettersAndSkippedMessages() throws Exception {
         Exception cause = new IllegalStateException("no such seat");
         Body payload = Body.of(new byte[] {1, 2, 3});
         history.deadLetter(new DeadLetter("board", "seats", new MessageId(BOX_B, 4), payload, 5, cause));
@@ -116,24 +116,24 @@ class MessagesOverHttpTests {
     }
 
     @Test
-    void aNameOrALimitShortensTheRows() throws Exception {
+    void aNameOrALimitFiltersTheRows() throws Exception {
         assertThat(messages("?name=mailer").path("subscribers").size()).isEqualTo(1);
         assertThat(messages("?name=seats").path("subscribers").size()).isEqualTo(2);
         assertThat(messages("?limit=1").path("subscribers").size()).isEqualTo(1);
     }
 
     @Test
-    void healthSaysInWordsHowMessagesStandAndStaysUp() throws Exception {
+    void healthDescribesTheStateOfMessagesAndStaysUp() throws Exception {
         assertThat(health()).isEqualTo("joined");
 
         synchronizer.setStatus(FakeSynchronizer.status(State.JOINING));
-        assertThat(health()).startsWith("joining: it looks for a point at which to begin");
+        assertThat(health()).startsWith("joining: it is finding its starting position");
 
         synchronizer.setStatus(FakeSynchronizer.status(State.RESYNCING));
         assertThat(health()).startsWith("resyncing: it has missed messages that are no longer kept");
 
         synchronizer.setStatus(status(State.JOINED, new MemberProgress(BOX_C, true, false, 5, 5)));
-        assertThat(health()).isEqualTo("joined; went on without box-c/19, which was silent or behind for too long");
+        assertThat(health()).isEqualTo("joined; no longer waits for box-c/19, which was unreachable or behind for too long");
     }
 
     private static MessagesStatus status(State state, MemberProgress member) {

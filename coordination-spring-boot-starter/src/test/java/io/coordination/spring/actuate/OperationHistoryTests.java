@@ -32,10 +32,10 @@ class OperationHistoryTests {
     }
 
     @Test
-    void aHistoryWithoutRoomIsRefused() {
+    void aCapacityOfZeroIsRejected() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new OperationHistory(0))
-                .withMessage("A history keeps at least one operation, but was to keep 0.");
+                .withMessage("A history must keep at least one operation, but its capacity was 0.");
     }
 
     @Test
@@ -49,7 +49,7 @@ class OperationHistoryTests {
     }
 
     @Test
-    void ofManyRollbacksTheFirstAreKept() {
+    void onlyTheFirstRollbacksAreKept() {
         RollbackReport rollback =
                 new RollbackReport("2", "pack", 3, Duration.ofMillis(7), false, new IllegalStateException("no box"));
         history.settled(failed(new IllegalStateException(), Collections.nCopies(1000, rollback)));
@@ -63,7 +63,7 @@ class OperationHistoryTests {
     }
 
     @Test
-    void timesAreToldByNameAndOnlyOfWhatRan() {
+    void timesAreGroupedByNameAndCountOnlyStartedOperations() {
         OperationHistory all = new OperationHistory();
         IntStream.rangeClosed(1, 100).forEach(i -> all.settled(succeeded("ship", "" + i, i)));
         all.settled(succeeded("pack", "p", 4));

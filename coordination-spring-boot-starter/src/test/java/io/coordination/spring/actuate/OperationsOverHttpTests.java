@@ -47,7 +47,7 @@ class OperationsOverHttpTests {
     private AtomicOperationExecutor operations;
 
     @Test
-    void theEndpointTellsWhatRunsAndWhatWaits() throws Exception {
+    void theEndpointListsRunningAndQueuedOperations() throws Exception {
         CountDownLatch inside = new CountDownLatch(1);
         CountDownLatch go = new CountDownLatch(1);
         OperationHandle<String> running = operations.submit(blocking("print", inside, go)
@@ -105,7 +105,7 @@ class OperationsOverHttpTests {
     }
 
     @Test
-    void theHistoryTellsHowEachEndedAndHowLongTheyTook() throws Exception {
+    void theHistoryReportsOutcomesAndDurations() throws Exception {
         operations.execute(Operation.of("haul", context -> "shipped").withId("haul-1"));
         Operation<String> failing = Operation.<String>of("haul", context -> {
                     throw new IllegalStateException("no truck");
@@ -165,7 +165,7 @@ class OperationsOverHttpTests {
     }
 
     @Test
-    void healthIsOutOfServiceOnlyWhileBodiesThatDoNotLeaveKeepOthersFromTheirTurn() throws Exception {
+    void healthIsOutOfServiceOnlyWhileAbandonedOperationsBlockOthers() throws Exception {
         CountDownLatch inside = new CountDownLatch(1);
         CountDownLatch go = new CountDownLatch(1);
         OperationHandle<String> stuck = operations.submit(deaf("stuck", inside, go));
@@ -187,7 +187,7 @@ class OperationsOverHttpTests {
     }
 
     @Test
-    void healthTellsOfFailedRollbacks() throws Exception {
+    void healthReportsFailedRollbacks() throws Exception {
         int before = health().path("details").path("failedRollbacks").asInt();
         Operation<String> failing = Operation.<String>of("ship", context -> {
                     throw new IllegalStateException("no truck");
@@ -233,7 +233,7 @@ class OperationsOverHttpTests {
         });
     }
 
-    /** Does not heed an interrupt. */
+    /** Ignores interrupts. */
     private static Operation<String> deaf(String name, CountDownLatch inside, CountDownLatch go) {
         return Operation.of(name, context -> {
             inside.countDown();

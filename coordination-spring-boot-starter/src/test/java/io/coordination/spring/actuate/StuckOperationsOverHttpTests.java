@@ -30,7 +30,7 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import tools.jackson.databind.JsonNode;
 
-/** An operator looks after durable operations whose rollback fails. Only an order starts a further try, as the backoff is an hour. */
+/** An operator handles durable operations whose rollback fails. Only an operator starts another attempt, as the backoff is an hour. */
 @Timeout(180)
 class StuckOperationsOverHttpTests {
 
@@ -110,7 +110,7 @@ class StuckOperationsOverHttpTests {
         });
         assertThat(refunded).containsExactly(CARD);
         assertThat(page().path("timeline").findValuesAsString("text"))
-                .contains("charge order-7 was undone from the journal. It had begun on worker.");
+                .contains("charge order-7 was rolled back from the journal. It had started on worker.");
         assertThat(audited())
                 .containsExactly("STUCK_OPERATION_RETRIED", "COORDINATION_ACTION", "STUCK_OPERATION_RETRIED");
     }
@@ -188,7 +188,7 @@ class StuckOperationsOverHttpTests {
     }
 
     @Test
-    void manyStuckOperationsAreCountedWithoutTheirDataAndOrdersAreOffByDefault() throws Exception {
+    void manyStuckOperationsAreCountedWithoutTheirDataAndActionsAreOffByDefault() throws Exception {
         web = start("web", "--coordination.page.hide-data=true", "--logging.level.io.coordination=off");
         Payments payments = register(web, "charge");
 
@@ -208,7 +208,7 @@ class StuckOperationsOverHttpTests {
     }
 
     @Test
-    void thePreviousListIsShownWhileTheDatabaseIsSilent() throws Exception {
+    void thePreviousListIsShownWhileTheDatabaseIsUnreachable() throws Exception {
         web = start("web", "--management.endpoint.stuckoperations.access=read-only");
         register(web, "charge").fail("order-7");
         eventually(() -> {

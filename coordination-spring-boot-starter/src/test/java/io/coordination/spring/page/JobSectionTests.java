@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class JobSectionTests {
 
     @Test
-    void aCurrentReportOverrulesThatOfAnInstanceWithoutTheStore() {
+    void aCurrentReportWinsOverAStaleOne() {
         JobSection section = new JobSection(List.of(
                 new JobGroup(
                         List.of(instance("web", null)), report("No answer", job("billing", true), job("own", true))),

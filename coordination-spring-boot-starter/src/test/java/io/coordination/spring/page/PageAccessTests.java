@@ -27,7 +27,7 @@ import org.springframework.context.annotation.Bean;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Two copies have the actions of the page, and Actuator restricts the access at one of them. */
+/** Two instances enable the actions of the page, and Actuator restricts access on one of them. */
 class PageAccessTests {
 
     @RegisterExtension
@@ -37,7 +37,7 @@ class PageAccessTests {
     @ValueSource(
             strings = {"endpoints.access.max-permitted", "endpoints.access.default", "endpoint.coordinationpage.access"
             })
-    void aReadOnlyInstanceOffersNoActionAndCarriesOutNone(String property) throws InterruptedException {
+    void aReadOnlyInstanceOffersNoActionAndRunsNone(String property) throws InterruptedException {
         ConfigurableApplicationContext open = start("open", Application.class);
         eventually(() ->
                 assertThat(overview(open).at("/leaders/0/action").isObject()).isTrue());
@@ -105,16 +105,16 @@ class PageAccessTests {
                 Stream.concat(common, Stream.of(arguments)).toArray(String[]::new));
     }
 
-    private static Lease acquire(ConfigurableApplicationContext copy, String name) throws InterruptedException {
-        return copy.getBean(DistributedLockManager.class).acquire(Resource.named(name));
+    private static Lease acquire(ConfigurableApplicationContext instance, String name) throws InterruptedException {
+        return instance.getBean(DistributedLockManager.class).acquire(Resource.named(name));
     }
 
-    private static CoordinationPageEndpoint page(ConfigurableApplicationContext copy) {
-        return copy.getBean(CoordinationPageEndpoint.class);
+    private static CoordinationPageEndpoint page(ConfigurableApplicationContext instance) {
+        return instance.getBean(CoordinationPageEndpoint.class);
     }
 
-    private static JsonNode overview(ConfigurableApplicationContext copy) {
-        return JsonMapper.shared().valueToTree(page(copy).overview(null));
+    private static JsonNode overview(ConfigurableApplicationContext instance) {
+        return JsonMapper.shared().valueToTree(page(instance).overview(null));
     }
 
     @EnableAutoConfiguration

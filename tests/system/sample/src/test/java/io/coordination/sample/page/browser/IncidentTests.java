@@ -1,8 +1,8 @@
 package io.coordination.sample.page.browser;
 
+import static io.coordination.sample.page.browser.ActuatorPage.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.lock.DistributedLockManager;
@@ -17,8 +17,6 @@ import io.coordination.shop.Tickets;
 import io.coordination.spring.autoconfigure.DeadlockDetectionAutoConfiguration;
 import io.coordination.test.network.Wires;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -29,23 +27,19 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
-import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
-import org.openqa.selenium.OutputType;
-import org.openqa.selenium.chrome.ChromeDriver;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 
 /**
- * Incidents on three instances, found and solved on the page of the starter, at a management port under a path prefix. Pictures go to
- * {@code target}. The third instance hides data.
+ * Incidents on three instances, found and solved on the page of the starter, at a management port under a path prefix.
+ * The third instance hides data.
  */
 class IncidentTests {
     private static final Map<String, ConfigurableApplicationContext> WEB = new TreeMap<>();
@@ -53,7 +47,7 @@ class IncidentTests {
             Executors.newCachedThreadPool(new CustomizableThreadFactory("http-"));
     private static Wires wires;
 
-    private final ChromeDriver browser = BrowserExtension.chromium().driver();
+    private final ActuatorPage page = new ActuatorPage();
     private final CompletableFuture<Void> bank = new CompletableFuture<>();
 
     @BeforeAll
@@ -95,59 +89,16 @@ class IncidentTests {
 
     @BeforeEach
     void openAQuietPage() {
-        browser.get("about:blank");
-        new Complaints(browser).sinceLastAsked();
-        screen(1100, "light");
-        open("web-1");
-        awaitText("verdict", "No problems");
+        page.open(WEB.get("web-1"));
+        page.awaitText("verdict", "No problems");
     }
 
     @AfterEach
-    void theBrowserHasNoComplaint() {
+    void endTheIncident() {
         bank.complete(null);
         wires.heal();
         Payments.DONE.clear();
-        browser.get("about:blank");
-        browser.executeCdpCommand("Emulation.clearDeviceMetricsOverride", Map.of());
-        browser.executeCdpCommand("Emulation.setEmulatedMedia", Map.of());
-        assertThat(new Complaints(browser).sinceLastAsked()).isEmpty();
-    }
-
-    private void open(String node) {
-        browser.get("http://127.0.0.1:" + WEB.get(node).getEnvironment().getProperty("local.management.port")
-                + "/inside/actuator/coordinationpage");
-    }
-
-    private void screen(int width, String scheme) {
-        browser.executeCdpCommand(
-                "Emulation.setDeviceMetricsOverride",
-                Map.of("width", width, "height", 950, "deviceScaleFactor", 1, "mobile", false));
-        browser.executeCdpCommand(
-                "Emulation.setEmulatedMedia",
-                Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", scheme))));
-    }
-
-    private static ConditionFactory soon() {
-        return await().atMost(Duration.ofSeconds(60));
-    }
-
-    private void awaitText(String id, String pattern) {
-        soon().untilAsserted(() -> {
-            browser.executeScript("return document.getElementById('search').onchange()");
-            assertThat(browser.findElement(By.id(id)).getText()).containsPattern(pattern);
-        });
-    }
-
-    /** By the keyboard: the question begins at "Cancel". */
-    private void act(String section) {
-        browser.findElement(By.cssSelector("#" + section + " button")).sendKeys(Keys.ENTER);
-        assertThat(browser.switchTo().activeElement().getText()).isEqualTo("Cancel");
-        browser.switchTo().activeElement().sendKeys(Keys.TAB);
-        browser.switchTo().activeElement().sendKeys(Keys.ENTER);
-    }
-
-    private void picture(String name) throws IOException {
-        Files.write(Path.of("target", name + ".png"), browser.getScreenshotAs(OutputType.BYTES));
+        page.close();
     }
 
     private static DistributedLockManager locks(String node) {
@@ -170,100 +121,106 @@ class IncidentTests {
     }
 
     @Test
-    void aLockOfAThreadThatHangs() throws Exception {
-        charge("web-1", "7", CompletableFuture.completedFuture(null)).get();
-        List<Future<?>> waiters = hang("7");
-        awaitText("problems", "order 7 is held by web-2 for \\d+ s, its thread stands in Payments.charge; 3 wait");
-        awaitText("verdict", "1 problem");
-        browser.findElement(By.cssSelector("#problems summary")).sendKeys(Keys.ENTER);
-        awaitText(
-                "problems",
-                "(?s)Token.*Thread.*Transaction\\s+\\S+Payments.charge\\s+Stack\\s+\\S+CompletableFuture.join.*History.*web-1");
-        picture("page-lock");
-        act("problems");
-        soon().until(() -> waiters.stream().allMatch(Future::isDone));
-        awaitText("timeline", "anonymous ordered release of order");
+    void emptySectionsAndColumnsAreHidden() {
+        page.awaitText("leaders", "billing web");
+
+        assertThat(page.text("navigation")).contains("Instances").doesNotContain("Problems", "Jobs", "Operations");
+        assertThat(page.text("instances-section")).doesNotContain("Links", "Recovered operations", "State machines");
     }
 
     @Test
-    void twoThreadsThatWaitForEachOtherOnAPhone() throws IOException {
+    void aHangingHolderIsShownAndReleased() throws Exception {
+        charge("web-1", "7", CompletableFuture.completedFuture(null)).get();
+        List<Future<?>> waiters = hang("7");
+        page.awaitText("problems", "order 7 has been held by web-2 for \\d+ s, in Payments.charge. 3 callers are waiting");
+        page.awaitText("verdict", "1 problem");
+        page.find("#problems summary").sendKeys(Keys.ENTER);
+        page.awaitText(
+                "problems",
+                "Fencing token.*Thread.*Transaction\\s+\\S+Payments.charge\\s+Stack\\s+\\S+CompletableFuture.join.*Former holders.*web-1");
+        page.act("problems");
+        soon().until(() -> waiters.stream().allMatch(Future::isDone));
+        page.awaitText("events", "anonymous requested release of order");
+    }
+
+    @Test
+    void aDeadlockIsShownAndResolvedOnAPhone() throws IOException {
         CyclicBarrier both = new CyclicBarrier(2);
-        LockOptions patient = LockOptions.defaults().withWaitAtMost(Duration.ofMinutes(5));
+        LockOptions longWait = LockOptions.defaults().withWaitAtMost(Duration.ofMinutes(5));
         List<Future<Boolean>> transfers = Stream.of(2, 3)
                 .map(own -> THREADS.submit(() -> locks("web-" + own)
-                        .call(Resource.of("account", "" + own), patient, lease -> {
+                        .call(Resource.of("account", "" + own), longWait, lease -> {
                             both.await();
                             return locks("web-" + own)
-                                    .call(Resource.of("account", "" + (5 - own)), patient, second -> true);
+                                    .call(Resource.of("account", "" + (5 - own)), longWait, second -> true);
                         })))
                 .toList();
-        screen(375, "dark");
-        awaitText("problems", "Threads wait for each other: .*web-2 holds account 2 and waits for account 3");
-        awaitText("verdict", "1 problem");
-        assertThat(browser.executeScript("return document.documentElement.scrollWidth"))
-                .isEqualTo(375L);
-        picture("page-deadlock");
-        act("problems");
+        page.screen(390, 844, "dark");
+        page.awaitText("problems", "Deadlock: .*web-2 holds account 2 and waits for account 3");
+        page.awaitText("verdict", "1 problem");
+        assertThat(page.script("return document.documentElement.scrollWidth"))
+                .isEqualTo(390L);
+        page.script("document.getElementById('problems-section').scrollIntoView()");
+        page.picture("page-deadlock");
+        page.act("problems");
         soon().until(() -> transfers.stream().allMatch(Future::isDone));
     }
 
     @Test
-    void anInstanceThatTheOthersCannotReach() {
+    void anUnreachableInstanceIsAProblem() {
         wires.silence("web-3");
-        awaitText("instances", "(?s)web-2 answers 2.4.1.*web-3 does not answer");
-        awaitText("problems", "web-3 cannot be reached by web-1, web-2");
+        page.awaitText("instances", "web-2 up 2.4.1.*web-3 not responding");
+        page.awaitText("problems", "web-3 cannot be reached by web-1, web-2");
         wires.heal();
-        awaitText("verdict", "No problems");
+        page.awaitText("verdict", "No problems");
     }
 
     @Test
-    void aMessageThatFailsAgainAndAgain() {
+    void deadLettersAreRedelivered() {
         Payments.BANK_IS_DOWN.set(true);
         WEB.get("web-2").getBean(CrossInstanceSynchronizer.class).publish("invoices", "17");
-        awaitText("problems", "(?s)(gave up 1 message of invoices.*){3}");
-        awaitText("deadLetters", "The bank is down");
+        page.awaitText("problems", "(has 1 dead letter of invoices.*){3}");
+        page.awaitText("deadLetters", "The bank is down");
         Payments.BANK_IS_DOWN.set(false);
         for (String left : List.of("2 problems", "1 problem", "No problems")) {
-            act("problems");
-            awaitText("verdict", left);
+            page.act("problems");
+            page.awaitText("verdict", left);
         }
         soon().untilAsserted(() -> assertThat(Payments.DONE).containsExactly("booked 17", "booked 17", "booked 17"));
     }
 
     @Test
-    void deadLettersAndTheBacklogOfADurableListener() throws IOException {
+    void storedDeadLettersAreHandledAndTheListenerIsRetired() {
         try (ConfigurableApplicationContext web = startWithRefunds("web", Shop.class)) {
             CrossInstanceSynchronizer messages = web.getBean(CrossInstanceSynchronizer.class);
-            browser.get("http://127.0.0.1:" + web.getEnvironment().getProperty("local.server.port")
-                    + "/actuator/coordinationpage");
+            page.open(web);
             try (ConfigurableApplicationContext worker = startWithRefunds("worker", Shop.class, Shop.Refunds.class)) {
                 Payments.BANK_IS_DOWN.set(true);
                 worker.getBean(CrossInstanceSynchronizer.class).publish("refunds", "<img src=x>");
-                awaitText("problems", "cashier has 1 stored dead letter of refunds: .*The bank refuses <img src=x>");
+                page.awaitText("problems", "cashier has 1 stored dead letter of refunds: .*The bank refuses <img src=x>");
                 messages.publish("refunds", "2");
-                awaitText("durableListeners", "cashier refunds once per application worker 0 2");
-                assertThat(browser.findElements(By.tagName("img"))).isEmpty();
-                picture("page-durable");
-                act("storedDeadLetters td:last-child button +");
-                awaitText("outcome", "1 dead letter was discarded");
+                page.awaitText("durableListeners", "cashier refunds once per application worker 0 2");
+                assertThat(page.findAll("img")).isEmpty();
+                page.act("storedDeadLetters td:last-child button +");
+                page.awaitText("outcome", "1 dead letter was discarded");
                 Payments.BANK_IS_DOWN.set(false);
-                awaitText("problems", "cashier has 1 stored dead letter of refunds: .*The bank refuses 2");
-                act("problems");
+                page.awaitText("problems", "cashier has 1 stored dead letter of refunds: .*The bank refuses 2");
+                page.act("problems");
                 soon().untilAsserted(() -> assertThat(Payments.DONE).containsExactly("paid 2"));
-                awaitText("verdict", "No problems");
+                page.awaitText("verdict", "No problems");
             }
             messages.publish("refunds", "3");
-            awaitText("problems", "No running instance has the listener cashier of refunds; 1 message waits");
-            act("durableListeners");
-            awaitText("outcome", "The listener is retired");
-            awaitText("durableListeners", "^(?s)(?!.*cashier)");
-            browser.get("about:blank");
+            page.awaitText("problems", "No running instance has the listener cashier of refunds; 1 message is waiting");
+            page.act("durableListeners");
+            page.awaitText("outcome", "The listener is retired");
+            page.awaitText("navigation", "^(?!.*Messages)");
+            page.leave();
         }
     }
 
     @Test
-    void stuckRollbacksOfAnInstanceThatHasGone() throws IOException {
-        assertThat(browser.findElement(By.id("journal")).isDisplayed()).isFalse();
+    void stuckRollbacksOfAStoppedInstanceAreRetriedOrResolved() {
+        assertThat(page.find("#operations-section").isDisplayed()).isFalse();
         Payments.BANK_IS_DOWN.set(true);
         try (ConfigurableApplicationContext worker = startWithRefunds("worker", Shop.class, Tickets.class)) {
             for (String order : List.of("<img src=x>", "order-2")) {
@@ -272,43 +229,38 @@ class IncidentTests {
             }
         }
         try (ConfigurableApplicationContext web = startWithRefunds("web", Shop.class, Tickets.class)) {
-            browser.get("http://127.0.0.1:" + web.getEnvironment().getProperty("local.server.port")
-                    + "/actuator/coordinationpage");
-            awaitText("problems", "^sell:<img src=x> is stuck.*The bank refuses <img src=x>");
-            awaitText("durableOperations", "2 open, 2 of them stuck");
-            assertThat(browser.findElements(By.tagName("img"))).isEmpty();
-            picture("page-stuck");
-            act("durableOperations td:last-child button +");
-            assertThat(browser.findElement(By.id("consequence")).getDomProperty("textContent"))
+            page.open(web);
+            page.awaitText("problems", "^sell:<img src=x> is stuck.*The bank refuses <img src=x>");
+            page.awaitText("durableOperations", "2 open, 2 of them stuck");
+            assertThat(page.findAll("img")).isEmpty();
+            page.act("durableOperations td:last-child button +");
+            assertThat(page.find("#consequence").getDomProperty("textContent"))
                     .startsWith("sell:<img src=x>. The rollback will not run");
-            awaitText("verdict", "1 problem");
+            page.awaitText("verdict", "1 problem");
             Payments.BANK_IS_DOWN.set(false);
-            act("problems");
-            awaitText("verdict", "No problems");
-            awaitText("timeline", "web .* sell:order-2 was undone from the journal. It had begun on worker.");
-            awaitText("instances", "(?s)Recovered operations.*web answers .* 1");
+            page.act("problems");
+            page.awaitText("verdict", "No problems");
+            page.awaitText("events", "sell:order-2 was rolled back from the journal. It had started on worker.");
+            page.awaitText("instances", "Recovered operations.*web up .* 1");
             assertThat(Payments.DONE).containsExactly("refunded order-2");
-            browser.get("about:blank");
+            page.leave();
         }
     }
 
     @Test
-    void aJobThatKeepsFailing() throws IOException {
-        assertThat(browser.findElement(By.id("jobs")).isDisplayed()).isFalse();
+    void aFailingJobIsShownAndRunAgain() {
+        assertThat(page.find("#jobs-section").isDisplayed()).isFalse();
         Payments.BANK_IS_DOWN.set(true);
         try (ConfigurableApplicationContext web = startWithRefunds("web", Shop.class, Reminders.class)) {
-            browser.get("http://127.0.0.1:" + web.getEnvironment().getProperty("local.server.port")
-                    + "/actuator/coordinationpage");
-            awaitText("problems", "The job remind \\[<img src=x>] has failed 3 times in a row");
-            picture("page-jobs");
+            page.open(web);
+            page.awaitText("problems", "The job remind \\[<img src=x>] has failed 3 times in a row");
             Payments.BANK_IS_DOWN.set(false);
-            act("scheduledJobs td:last-child button +");
-            awaitText("scheduledJobs", "idle .* on web, succeeded");
-            browser.findElement(By.cssSelector("#scheduledJobs button")).sendKeys(Keys.ENTER);
-            awaitText("history", "(?s)remind.*manual web .* m?s succeeded.*failed: java.lang.IllegalStateException");
-            assertThat(browser.findElements(By.tagName("img"))).isEmpty();
-            picture("page-job-history");
-            browser.get("about:blank");
+            page.act("scheduledJobs td:last-child button +");
+            page.awaitText("scheduledJobs", "idle .* on web succeeded");
+            page.find("#scheduledJobs button").sendKeys(Keys.ENTER);
+            page.awaitText("history", "remind.*manual web .* m?s succeeded.*failed java.lang.IllegalStateException");
+            assertThat(page.findAll("img")).isEmpty();
+            page.leave();
         }
     }
 
@@ -331,36 +283,36 @@ class IncidentTests {
     }
 
     @Test
-    void anUndoThatHasFailed() {
+    void aFailedRollbackIsRetried() {
         Payments.BANK_IS_DOWN.set(true);
         assertThatThrownBy(() -> WEB.get("web-2").getBean(Payments.class).ship("9"))
                 .hasMessage("No parcel");
-        awaitText("problems", "on web-2 was not undone: .*The bank is down");
-        act("problems");
-        awaitText("outcome", "failed again");
-        awaitText("problems", "was not undone");
+        page.awaitText("problems", "The rollback of ship.*9 failed on web-2: .*The bank is down");
+        page.act("problems");
+        page.awaitText("outcome", "failed again");
+        page.awaitText("problems", "failed on web-2");
         Payments.BANK_IS_DOWN.set(false);
-        act("problems");
-        awaitText("outcome", "It is undone");
+        page.act("problems");
+        page.awaitText("outcome", "The rollback succeeded");
         assertThat(Payments.DONE).containsExactly("refunded 9 under parcel");
     }
 
     @Test
-    void aLeaderThatIsToStepDown() {
-        awaitText("leaders", "billing web");
-        String leader = browser.findElement(By.cssSelector("#leaders td + td")).getText();
-        act("leaders");
-        awaitText("leaders", "billing (?!" + leader + ")web");
+    void aLeaderStepsDown() {
+        page.awaitText("leaders", "billing web");
+        String leader = page.find("#leaders td + td").getText();
+        page.act("leaders");
+        page.awaitText("leaders", "billing (?!" + leader + ")web");
     }
 
     @Test
     void keysStayTextAndCanBeHidden() {
         hang("<img src=x>secret");
-        awaitText("problems", "order <img src=x>secret is held");
-        assertThat(browser.findElements(By.tagName("img"))).isEmpty();
-        open("web-3");
-        awaitText("problems", "order \\(hidden\\) is held");
-        assertThat((String) browser.executeScript("return fetch(location).then((answer) => answer.text())"))
+        page.awaitText("problems", "order <img src=x>secret has been held");
+        assertThat(page.findAll("img")).isEmpty();
+        page.open(WEB.get("web-3"));
+        page.awaitText("problems", "order \\(hidden\\) has been held");
+        assertThat((String) page.script("return fetch(location).then((answer) => answer.text())"))
                 .contains("askedAt")
                 .doesNotContain("secret");
     }

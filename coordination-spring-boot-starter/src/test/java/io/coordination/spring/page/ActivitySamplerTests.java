@@ -1,0 +1,39 @@
+package io.coordination.spring.page;
+
+import static io.coordination.jdbc.CopiesOnAStore.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coordination.lock.Resource;
+import io.coordination.test.VirtualTime;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
+
+class ActivitySamplerTests {
+
+    private final VirtualTime time = new VirtualTime();
+    private final ActivityCounters counters = new ActivityCounters();
+    private final ActivitySampler sampler = new ActivitySampler(counters, new DefaultListableBeanFactory(), time, time);
+
+    @Test
+    void theHistoryIsRecordedBeforeAnyRequest() {
+        Resource seat = Resource.named("seat");
+        counters.waiting(seat);
+        sampler.start();
+        takeNextSample();
+        counters.notAcquired(seat, Duration.ZERO, true, null);
+        for (int i = 0; i < 3; i++) {
+            takeNextSample();
+        }
+
+        assertThat(sampler.read(10).steps())
+                .extracting(step -> step.peak().waiters())
+                .containsExactly(0L, 1L);
+    }
+
+    /** The sampler sets its timer again when it has taken the sample, on another thread. */
+    private void takeNextSample() {
+        time.advance(Duration.ofSeconds(5));
+        eventually(() -> assertThat(time.scheduled()).isOne());
+    }
+}

@@ -1,0 +1,134 @@
+package io.coordination.spring.page;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.coordination.lock.FencingToken;
+import io.coordination.lock.LockNotAcquiredException.Reason;
+import io.coordination.lock.Permit;
+import io.coordination.lock.Resource;
+import io.coordination.spring.page.Activity.Contention;
+import io.coordination.spring.page.Activity.Counts;
+import io.coordination.spring.page.Activity.Gauges;
+import io.coordination.spring.page.Activity.Sample;
+import io.coordination.spring.page.Activity.Step;
+import io.coordination.spring.page.ActivitySection.ContendedLock;
+import io.coordination.spring.page.ActivitySection.Point;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+class ActivityTests {
+
+    private static final long SECOND = 1_000_000_000L;
+    private static final Resource SEAT = Resource.of("seat", "12");
+    private static final FencingToken TOKEN = new FencingToken(1);
+
+    private final ActivityCounters counters = new ActivityCounters();
+
+    @Test
+    void instancesWithDifferentClocksAndAgesAreSummedFromNowBackwards() {
+        Activity old = activity(-77_000 * SECOND, 240, i -> new Counts(10L * i, 10_000L * i, 0), new Gauges(1, 2, 3, 40L));
+        Activity young = activity(5 * SECOND, 6, i -> new Counts(30L * i, 150_000L * i, i / 6), new Gauges(1, 0, 1, 39L));
+
+        List<Point> points = new ActivitySection(List.of(snapshot("young", young), snapshot("old", old)), "old")
+                .charts()
+                .points();
+
+        assertThat(points)
+                .hasSize(60)
+                .startsWith(new Point(2, 30, 1, 1, 2, 43, 0))
+                .endsWith(new Point(8, 120, 4, 2, 2, 44, 0), new Point(8, 120, 4, 2, 2, 44, 1));
+    }
+
+    @Test
+    void aPauseOfTheInstanceLosesNoEventAndCausesNoSpike() {
+        List<Step> steps = Activity.steps(List.of(
+                new Sample(50 * SECOND, new Counts(100, 0, 1), Gauges.ZERO), new Sample(0, Counts.ZERO, Gauges.ZERO)));
+
+        assertThat(steps)
+                .extracting(Step::locksPerSecond, step -> step.counts().failures())
+                .containsExactly(tuple(2.0, 1L), tuple(0.0, 0L), tuple(0.0, 0L), tuple(0.0, 0L));
+    }
+
+    @Test
+    void aBusyLockIsAFailureOnlyIfTheCallerHasWaited() {
+        counters.notAcquired(SEAT, Duration.ZERO, false, Reason.BUSY);
+        assertThat(counters.totals().failures()).isZero();
+
+        counters.waiting(SEAT);
+        counters.notAcquired(SEAT, Duration.ofSeconds(1), true, Reason.BUSY);
+        assertThat(counters.totals().failures()).isOne();
+        assertThat(counters.waiters()).isZero();
+    }
+
+    @Test
+    void theLocksOfElectionsAreNotCounted() {
+        counters.waiting(Resource.of("leader", "billing"));
+        assertThat(counters.waiters()).isZero();
+
+        counters.acquired(Resource.of("leader", "billing"), TOKEN, Duration.ofHours(1), true);
+        assertThat(counters.totals()).isEqualTo(Counts.ZERO);
+    }
+
+    @Test
+    void allPermitsOfALockShareOneRow() {
+        waitFor(SEAT, 1);
+        waitFor(new Permit(SEAT, 1, 2).resource(), 3);
+
+        assertThat(counters.contended.top(10)).containsExactly(new Contention("seat", "12", 2, 0, 4_000, 3_000));
+    }
+
+    @Test
+    void manyKeysAreCountedUnderTheirName() {
+        IntStream.range(0, 1_000).forEach(key -> waitFor(Resource.of("seat", "" + key), 1));
+
+        assertThat(counters.contended.top(1_000))
+                .hasSize(ContendedLocks.MAX_KEYS + 1)
+                .first()
+                .isEqualTo(new Contention("seat", null, 936, 0, 936_000, 1_000));
+    }
+
+    @Test
+    void aWaitIsForgottenAfterFifteenMinutes() {
+        waitFor(SEAT, 1);
+        IntStream.range(0, 14).forEach(minute -> counters.contended.startNextMinute());
+        assertThat(counters.contended.top(10)).hasSize(1);
+
+        counters.contended.startNextMinute();
+        assertThat(counters.contended.top(10)).isEmpty();
+    }
+
+    @Test
+    void contendedLocksAreSummedOverInstancesAndHideTheirKeys() {
+        waitFor(SEAT, 2);
+        waitFor(Resource.named("report"), 3);
+        Activity activity = new Activity(List.of(), Gauges.ZERO, counters.contended.top(10));
+        ActivitySection section = new ActivitySection(List.of(snapshot("a", activity), snapshot("b", activity)), "a");
+
+        assertThat(section.contendedLocks(new PageSettings(false, true, Duration.ZERO)))
+                .containsExactly(new ContendedLock("report", 2, 0, 6, 3), new ContendedLock("seat (hidden)", 2, 0, 4, 2));
+    }
+
+    private void waitFor(Resource resource, int millis) {
+        counters.waiting(resource);
+        counters.acquired(resource, TOKEN, Duration.ofMillis(millis), true);
+    }
+
+    /** A sample at the start, and then {@code samples} more, one every 5 s. */
+    private static Activity activity(long startNanos, int samples, IntFunction<Counts> totals, Gauges gauges) {
+        List<Sample> latestFirst = IntStream.iterate(samples, i -> i >= 0, i -> i - 1)
+                .mapToObj(i -> new Sample(startNanos + 5 * SECOND * i, totals.apply(i), gauges))
+                .toList();
+        return new Activity(Activity.steps(latestFirst), gauges, List.of());
+    }
+
+    private static Snapshot snapshot(String node, @Nullable Activity activity) {
+        return new Snapshot(
+                node, "1", null, 0, 0, List.of(), List.of(), null, List.of(), List.of(), List.of(), List.of(),
+                List.of(), List.of(), null, null, activity);
+    }
+}

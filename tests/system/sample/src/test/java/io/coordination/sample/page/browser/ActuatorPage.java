@@ -1,0 +1,101 @@
+package io.coordination.sample.page.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.awaitility.core.ConditionFactory;
+import org.openqa.selenium.By;
+import org.openqa.selenium.Keys;
+import org.openqa.selenium.OutputType;
+import org.openqa.selenium.WebElement;
+import org.openqa.selenium.chrome.ChromeDriver;
+import org.springframework.context.ApplicationContext;
+import org.springframework.core.env.Environment;
+
+/** The Actuator page of the starter, in the browser. */
+final class ActuatorPage {
+
+    private final ChromeDriver browser = BrowserExtension.chromium().driver();
+
+    ActuatorPage() {
+        leave();
+        new Complaints(browser).sinceLastAsked();
+        screen(1366, 950, "light");
+    }
+
+    static ConditionFactory soon() {
+        return await().atMost(Duration.ofSeconds(60));
+    }
+
+    void open(ApplicationContext instance) {
+        Environment settings = instance.getEnvironment();
+        browser.get("http://127.0.0.1:"
+                + settings.getProperty("local.management.port", settings.getRequiredProperty("local.server.port"))
+                + settings.getProperty("management.server.base-path", "")
+                + "/actuator/coordinationpage");
+    }
+
+    /** Call it before the instance stops, or the next refresh fails. */
+    void leave() {
+        browser.get("about:blank");
+    }
+
+    /** Resets the shared browser, and fails if it has logged an error. */
+    void close() {
+        leave();
+        browser.executeCdpCommand("Emulation.clearDeviceMetricsOverride", Map.of());
+        browser.executeCdpCommand("Emulation.setEmulatedMedia", Map.of());
+        assertThat(new Complaints(browser).sinceLastAsked()).isEmpty();
+    }
+
+    void screen(int width, int height, String scheme) {
+        browser.executeCdpCommand(
+                "Emulation.setDeviceMetricsOverride",
+                Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));
+        browser.executeCdpCommand(
+                "Emulation.setEmulatedMedia",
+                Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", scheme))));
+    }
+
+    /** Refreshes until the visible text of the element matches. Line breaks count as spaces. */
+    void awaitText(String id, String pattern) {
+        soon().untilAsserted(() -> {
+            script("return document.getElementById('search').onchange()");
+            assertThat(text(id)).containsPattern(pattern);
+        });
+    }
+
+    String text(String id) {
+        return find("#" + id).getText().replace('\n', ' ');
+    }
+
+    WebElement find(String selector) {
+        return browser.findElement(By.cssSelector(selector));
+    }
+
+    List<WebElement> findAll(String selector) {
+        return browser.findElements(By.cssSelector(selector));
+    }
+
+    /** Presses the first button in the element and confirms, with the keyboard. The focus must start on "Cancel". */
+    void act(String idAndSelector) {
+        find("#" + idAndSelector + " button").sendKeys(Keys.ENTER);
+        assertThat(browser.switchTo().activeElement().getText()).isEqualTo("Cancel");
+        browser.switchTo().activeElement().sendKeys(Keys.TAB);
+        browser.switchTo().activeElement().sendKeys(Keys.ENTER);
+    }
+
+    Object script(String script) {
+        return browser.executeScript(script);
+    }
+
+    void picture(String name) throws IOException {
+        Files.write(Path.of("target", name + ".png"), browser.getScreenshotAs(OutputType.BYTES));
+    }
+}

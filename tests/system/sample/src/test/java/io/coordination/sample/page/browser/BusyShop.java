@@ -1,0 +1,136 @@
+package io.coordination.sample.page.browser;
+
+import static io.coordination.sample.page.browser.ActuatorPage.soon;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.coordination.annotation.SchedulerLock;
+import io.coordination.causal.CrossInstanceSynchronizer;
+import io.coordination.lock.DistributedLockManager;
+import io.coordination.lock.LockOptions;
+import io.coordination.lock.LockStatus;
+import io.coordination.lock.Resource;
+import io.coordination.operation.AtomicOperationExecutor;
+import io.coordination.operation.Operation;
+import io.coordination.shop.Shop;
+import io.coordination.shop.Shop.Payments;
+import io.coordination.shop.Tickets;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
+
+/** Three instances that use every feature of the page. The page of the third is read-only. */
+final class BusyShop implements AutoCloseable {
+
+    private static final LockOptions LONG_WAIT = LockOptions.defaults().withWaitAtMost(Duration.ofMinutes(5));
+
+    private final List<ConfigurableApplicationContext> instances;
+    private final ExecutorService threads = Executors.newCachedThreadPool(new CustomizableThreadFactory("http-"));
+    private final CompletableFuture<String> end = new CompletableFuture<>();
+
+    @EnableScheduling
+    static class Jobs {
+        @Scheduled(fixedRate = 60_000)
+        @SchedulerLock(name = "expire-carts")
+        public void expireCarts() {}
+
+        @Scheduled(cron = "0 0 3 * * *")
+        @SchedulerLock(name = "nightly-report")
+        public void report() {}
+    }
+
+    BusyShop(Class<?>... moreBeans) {
+        instances = Stream.of("web-1", "web-2", "web-3")
+                .map(node -> start(node, moreBeans))
+                .toList();
+    }
+
+    private static ConfigurableApplicationContext start(String node, Class<?>... moreBeans) {
+        return new SpringApplicationBuilder(Shop.class, Shop.Refunds.class, Tickets.class, Jobs.class)
+                .sources(moreBeans)
+                .properties(
+                        "spring.config.name=shop",
+                        "spring.sql.init.mode=never",
+                        "spring.datasource.url=jdbc:h2:mem:busy-shop;DB_CLOSE_DELAY=-1",
+                        "server.port=0",
+                        "management.endpoints.web.exposure.include=coordinationpage",
+                        "management.endpoint.coordinationpage.access="
+                                + (node.equals("web-3") ? "read-only" : "unrestricted"),
+                        "coordination.store=jdbc",
+                        "coordination.node-id=" + node,
+                        "coordination.peers.address=127.0.0.1",
+                        "coordination.election.groups.billing.priority=0",
+                        "coordination.page.actions=true",
+                        "coordination.page.slow=3s",
+                        "coordination.operations.durable.retry-backoff=15m",
+                        "coordination.messages.topics.refunds.publish=durable")
+                .run("--spring.application.version=2.4.1");
+    }
+
+    /** @param number from 1 to 3 */
+    ConfigurableApplicationContext web(int number) {
+        return instances.get(number - 1);
+    }
+
+    DistributedLockManager locks(int number) {
+        return web(number).getBean(DistributedLockManager.class);
+    }
+
+    void inBackground(Callable<?> task) {
+        Future<?> unused = threads.submit(task);
+    }
+
+    /** The second instance holds the lock of the order until the end, and the other two wait for it. */
+    void hang(String order) {
+        inBackground(() -> charge(2, order));
+        soon().until(() -> locks(2).status(Resource.of("order", order))
+                .map(LockStatus::held)
+                .isPresent());
+        List.of(1, 3).forEach(number -> inBackground(() -> charge(number, order)));
+    }
+
+    private String charge(int number, String order) {
+        web(number).getBean(Payments.class).charge(order, end);
+        return order;
+    }
+
+    /** Three callers share two permits. */
+    void exhaustPermits(String customer) {
+        List.of(1, 2, 3)
+                .forEach(number -> inBackground(() -> locks(number)
+                        .call(Resource.of("export", customer), LONG_WAIT.withPermits(2), lease -> end.join())));
+    }
+
+    /** One operation runs until the end, and two are queued behind it. */
+    void queueOperations(String key) {
+        for (int i = 0; i < 3; i++) {
+            Object unused = web(1).getBean(AtomicOperationExecutor.class)
+                    .submit(Operation.of("import", context -> end.join()).withKey(key).withTimeout(null));
+        }
+    }
+
+    /** Leaves a stuck operation and a stored dead letter. */
+    void failAtTheBank(String order) {
+        Payments.BANK_IS_DOWN.set(true);
+        assertThatThrownBy(() -> web(1).getBean(Tickets.class).sell(order)).hasMessage("No paper");
+        web(1).getBean(CrossInstanceSynchronizer.class).publish("refunds", order);
+    }
+
+    @Override
+    public void close() {
+        end.complete("done");
+        threads.shutdown();
+        instances.forEach(ConfigurableApplicationContext::close);
+        Payments.BANK_IS_DOWN.set(false);
+        Payments.DONE.clear();
+    }
+}

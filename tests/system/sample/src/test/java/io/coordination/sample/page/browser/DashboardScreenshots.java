@@ -1,0 +1,92 @@
+package io.coordination.sample.page.browser;
+
+import io.coordination.annotation.CausalListener;
+import io.coordination.causal.CrossInstanceSynchronizer;
+import io.coordination.lock.LockOptions;
+import io.coordination.lock.Resource;
+import io.coordination.operation.AtomicOperationExecutor;
+import io.coordination.operation.Operation;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/**
+ * Not a test: runs traffic for 15 minutes, and then writes pictures of the Actuator page to {@code target}. Run it with
+ * {@code scripts/test DashboardScreenshots -Psystem}; {@code -Dscreenshot.seconds} shortens it.
+ */
+class DashboardScreenshots {
+
+    private static final int SECONDS = Integer.getInteger("screenshot.seconds", 900);
+    private static final int TICKS_PER_SECOND = 10;
+    private static final LockOptions SHORT_WAIT = LockOptions.defaults().withWaitAtMost(Duration.ofMillis(1_500));
+
+    static class Mailer {
+        @CausalListener(topic = "orders", name = "mailer")
+        public void mail(String order) throws InterruptedException {
+            work(700);
+        }
+    }
+
+    @Test
+    @Timeout(1_800)
+    void ofABusyShop() throws InterruptedException, IOException {
+        try (BusyShop shop = new BusyShop(Mailer.class)) {
+            int ticks = SECONDS * TICKS_PER_SECOND;
+            for (int tick = 0; tick < ticks; tick++) {
+                serveCustomers(shop, load((double) tick / ticks));
+                if (tick == Math.max(0, ticks - 40 * TICKS_PER_SECOND)) {
+                    shop.hang("10482");
+                    shop.exhaustPermits("acme");
+                    shop.failAtTheBank("order-10377");
+                }
+                Thread.sleep(1_000 / TICKS_PER_SECOND);
+            }
+            shop.queueOperations("catalog");
+            takePictures(shop);
+        }
+    }
+
+    /** From 0 to 1, with a rush in the middle and another at the end. */
+    private static double load(double progress) {
+        return 0.3 + 0.7 * Math.exp(-Math.pow((progress - 0.45) * 9, 2)) + 0.5 * Math.pow(progress, 12);
+    }
+
+    private static void serveCustomers(BusyShop shop, double load) {
+        ThreadLocalRandom random = ThreadLocalRandom.current();
+        int web = random.nextInt(1, 4);
+        if (random.nextDouble() < load) {
+            Resource stock = Resource.of("stock", "sku-" + (2041 + 17 * (int) (4 * Math.pow(random.nextDouble(), 2))));
+            for (Resource lock : List.of(stock, Resource.of("cart", "" + random.nextInt(100_000)))) {
+                shop.inBackground(() -> shop.locks(web).call(lock, SHORT_WAIT, lease -> work(300)));
+            }
+        }
+        if (random.nextDouble() < load * 0.33) {
+            shop.web(web).getBean(CrossInstanceSynchronizer.class).publish("orders", "placed");
+            Object unused = shop.web(1)
+                    .getBean(AtomicOperationExecutor.class)
+                    .submit(Operation.of("invoice", context -> work(680)).withKey("ledger"));
+        }
+    }
+
+    private static String work(int maxMillis) throws InterruptedException {
+        Thread.sleep(ThreadLocalRandom.current().nextInt(maxMillis));
+        return "done";
+    }
+
+    private static void takePictures(BusyShop shop) throws IOException {
+        ActuatorPage page = new ActuatorPage();
+        page.open(shop.web(1));
+        page.awaitText("problems", "order 10482");
+        for (String scheme : List.of("light", "dark")) {
+            for (int width : List.of(1366, 390)) {
+                page.screen(width, 800, scheme);
+                page.screen(width, ((Number) page.script("return document.body.scrollHeight")).intValue(), scheme);
+                page.picture("page-" + width + "-" + scheme);
+            }
+        }
+        page.close();
+    }
+}

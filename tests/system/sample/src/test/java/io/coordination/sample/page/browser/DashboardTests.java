@@ -1,0 +1,149 @@
+package io.coordination.sample.page.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import io.coordination.causal.CrossInstanceSynchronizer;
+import io.coordination.lock.LockNotAcquiredException;
+import io.coordination.lock.LockOptions;
+import io.coordination.lock.Resource;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.openqa.selenium.Keys;
+import org.openqa.selenium.WebElement;
+
+/** The layout of the Actuator page, while every table has rows with long keys. */
+class DashboardTests {
+
+    private static final String LONG_KEY = "<img>" + "0123456789abcdef".repeat(8);
+
+    /** Returns the elements that leave the window, or cut off their own content. */
+    private static final String CUT_OFF = """
+            return [...document.querySelectorAll('body, main :not(thead, thead *, svg *)')]
+              .filter((node) => node.checkVisibility() && !node.matches('.edge'))
+              .filter((node) => node.getBoundingClientRect().right > innerWidth
+                || (node.clientWidth > 0 && node.scrollWidth > node.clientWidth + 1))
+              .map((node) => node.outerHTML.slice(0, 100));""";
+
+    /** Returns the texts whose contrast, by WCAG 2, is below 4.5. */
+    private static final String HARD_TO_READ = """
+            const luminance = (color) => color.match(/\\d+/g).slice(0, 3).map((part) => part / 255)
+              .map((part) => (part <= 0.04045 ? part / 12.92 : ((part + 0.055) / 1.055) ** 2.4))
+              .reduce((sum, part, index) => sum + part * [0.2126, 0.7152, 0.0722][index], 0.05);
+            const ground = (node) => {
+              const color = getComputedStyle(node).backgroundColor;
+              return color.startsWith('rgba') ? ground(node.parentElement) : color;
+            };
+            return [...document.querySelectorAll('body *')].filter((node) => node.innerText && node.checkVisibility())
+              .filter((node) => Math.abs(Math.log(luminance(getComputedStyle(node).color) / luminance(ground(node)))) < Math.log(4.5))
+              .map((node) => node.innerText);""";
+
+    private static BusyShop shop;
+
+    private final ActuatorPage page = new ActuatorPage();
+
+    @BeforeAll
+    static void startABusyShop() {
+        shop = new BusyShop();
+        shop.hang(LONG_KEY);
+        LockOptions shortWait = LockOptions.defaults().withWaitAtMost(Duration.ofSeconds(3));
+        assertThatExceptionOfType(LockNotAcquiredException.class)
+                .isThrownBy(() -> shop.locks(2).acquire(Resource.of("order", LONG_KEY), shortWait));
+        shop.exhaustPermits(LONG_KEY);
+        shop.queueOperations(LONG_KEY);
+        shop.failAtTheBank(LONG_KEY);
+        shop.web(1).getBean(CrossInstanceSynchronizer.class).publish("invoices", LONG_KEY);
+    }
+
+    @AfterAll
+    static void stop() {
+        shop.close();
+    }
+
+    @BeforeEach
+    void openThePage() {
+        page.open(shop.web(1));
+        page.awaitText("problems", "has been held by web-2.*2 callers.*is stuck.*stored dead letter.*1 dead letter");
+        page.awaitText("permits", "2 of 2 1");
+    }
+
+    @AfterEach
+    void closeThePage() {
+        page.close();
+    }
+
+    @Test
+    void theChartsAndTheContendedLocksCoverAllInstances() {
+        page.awaitText("chart-waiters", "Waiters 3 now");
+        page.awaitText("chart-queued", "Queued operations 2 now");
+        page.awaitText("contendedLocks", "order " + LONG_KEY + " [\\d.]+ s 3 .* 1");
+
+        assertThat(page.findAll("#charts svg"))
+                .hasSize(6)
+                .allSatisfy(chart -> assertThat(chart.getAccessibleName()).contains("in the last 15 minutes"));
+        assertThat(page.findAll("img")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {390, 850, 1160})
+    void nothingIsCutOff(int width) {
+        page.screen(width, 800, "light");
+        page.script("document.querySelectorAll('details').forEach((each) => { each.open = true; })");
+
+        assertThat(page.findAll("main table")).hasSize(11).allSatisfy(table -> assertThat(table.getAriaRole())
+                .isEqualTo("table"));
+        assertThat(page.script(CUT_OFF)).isEqualTo(List.of());
+    }
+
+    @Test
+    void everyTextHasEnoughContrast() {
+        for (String scheme : List.of("light", "dark")) {
+            page.screen(1366, 800, scheme);
+            assertThat(page.script(HARD_TO_READ)).as(scheme).isEqualTo(List.of());
+        }
+    }
+
+    @Test
+    void aRefreshKeepsTheFocusAndOpenDetails() {
+        page.find("#problems summary").sendKeys(Keys.ENTER);
+
+        page.awaitText("problems", "Stack \\S+CompletableFuture.join");
+        assertThat(page.script("return document.activeElement.textContent")).isEqualTo("Details");
+    }
+
+    @Test
+    void theNavigationLeadsToEachSection() {
+        assertThat(page.text("navigation")).matches("Overview Problems ?\\d+ Locks Jobs Operations Messages Instances Events");
+
+        page.find("a[href='#messages-section']").sendKeys(Keys.ENTER);
+        assertThat(page.script("return document.querySelector(':target h2').textContent"))
+                .isEqualTo("Messages");
+    }
+
+    @Test
+    void anEventOfAllInstancesIsShownOnce() {
+        page.awaitText("events", "bookkeeper failed to handle a message of invoices[^.]*\\. [\\d.]+ m?s ago all instances");
+
+        assertThat(page.text("events")).containsOnlyOnce("bookkeeper");
+    }
+
+    @Test
+    void aReadOnlyPageNamesTheEndpointsInsteadOfButtons() {
+        assertThat(page.text("problems")).contains("Release by force").doesNotContain("lockrelease");
+
+        page.open(shop.web(3));
+        page.awaitText("problems", "restart web-2, or enable and call the Actuator endpoint lockrelease on web-2");
+        assertThat(page.findAll("#problems button")).isEmpty();
+        assertThat(page.findAll("#durableListeners th"))
+                .extracting(WebElement::getText)
+                .contains("Dead letters")
+                .doesNotContain("Actions", "Oldest");
+    }
+}
