@@ -85,17 +85,18 @@ class ArchitectureTests {
             io.coordination.spring.actuate.CoordinationNode
             io.coordination.spring.actuate.CoordinationReport
             io.coordination.spring.actuate.DeadLettersEndpoint
-            io.coordination.spring.actuate.DurableOrders
+            io.coordination.spring.actuate.Diagnosis
+            io.coordination.spring.actuate.DurableActions
             io.coordination.spring.actuate.DurableReport
             io.coordination.spring.actuate.DurableView
             io.coordination.spring.actuate.ElectionRow
-            io.coordination.spring.actuate.HealthCheck
             io.coordination.spring.actuate.JobsReport
             io.coordination.spring.actuate.JobsView
             io.coordination.spring.actuate.JournalReport
             io.coordination.spring.actuate.JournalView
             io.coordination.spring.actuate.LockHistory
             io.coordination.spring.actuate.LockReleaseEndpoint
+            io.coordination.spring.actuate.LockTotals
             io.coordination.spring.actuate.MessageHistory
             io.coordination.spring.actuate.MessagesReport
             io.coordination.spring.actuate.MessagesView
@@ -107,6 +108,7 @@ class ArchitectureTests {
             io.coordination.spring.actuate.PeerReport
             io.coordination.spring.actuate.PeerStatus
             io.coordination.spring.actuate.RetireListenerEndpoint
+            io.coordination.spring.actuate.RingBuffer
             io.coordination.spring.actuate.RunJobEndpoint
             io.coordination.spring.actuate.StateRow
             io.coordination.spring.actuate.StatesView
@@ -196,6 +198,8 @@ class ArchitectureTests {
             io.coordination.spring.metrics.StateMeters
             io.coordination.spring.metrics.TurnTimes
             io.coordination.spring.metrics.UnlistedNodeMeters
+            io.coordination.spring.page.ActivityCounters
+            io.coordination.spring.page.ActivitySampler
             io.coordination.spring.page.CoordinationPageEndpoint
             io.coordination.spring.page.OpenTransactions
             io.coordination.spring.page.PageSettings

@@ -89,7 +89,7 @@ class PeersInActuatorTests {
                 .containsEntry("votersUp", "1 of 3")
                 .extractingByKey("problems", InstanceOfAssertFactories.list(String.class))
                 .singleElement(InstanceOfAssertFactories.STRING)
-                .contains("2 of 3 voters have to agree", "Silent: box-b, box-c.");
+                .contains("2 of 3 voters must agree", "Unreachable: box-b, box-c.");
     }
 
     @Test

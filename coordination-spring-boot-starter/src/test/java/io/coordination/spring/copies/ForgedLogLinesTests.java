@@ -104,7 +104,7 @@ class ForgedLogLinesTests {
         String token = page.at("/locks/0/action/token").asString();
         eventually(() -> {
             other.getBean(CoordinationPageEndpoint.class).act("release", "holder", target, token, new Operator(TEXT));
-            assertThat(output.getAll()).contains(SANITIZED + " ordered release", "by order of " + SANITIZED);
+            assertThat(output.getAll()).contains(SANITIZED + " requested release", "at the request of " + SANITIZED);
         });
     }
 

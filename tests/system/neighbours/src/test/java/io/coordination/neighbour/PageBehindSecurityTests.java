@@ -76,9 +76,9 @@ class PageBehindSecurityTests {
             lease.ensureHeld();
             post(action.toString());
             assertThat(lease.state()).isEqualTo(LeaseState.LOST);
-            assertThat(log).contains("ada ordered release of order");
+            assertThat(log).contains("ada requested release of order");
             try (Lease next = locks.acquire(Resource.named("order"))) {
-                assertThat(post(action.toString()).body()).contains("has ended already");
+                assertThat(post(action.toString()).body()).contains("has already ended");
                 next.ensureHeld();
             }
         }
