@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 
 /**
- * Calls the database for operators. A caller waits for 8 s at maximum, and the call then continues in the background. If the call fails or times out,
+ * Calls the database for operators. A caller waits for 8 s at most, and the call then continues in the background. If the call fails or times out,
  * {@code fallback} builds the result from the reason. Safe for any thread.
  */
 final class DatabaseCalls {
@@ -47,8 +47,8 @@ final class DatabaseCalls {
     private <T> T withTimeout(Supplier<T> call, Function<String, T> fallback, String timeoutText) {
         try {
             return CompletableFuture.supplyAsync(call, threads)
-                    .exceptionally(wrapped ->
-                            fallback.apply(failed(Objects.requireNonNullElse(wrapped.getCause(), wrapped))))
+                    .exceptionally(
+                            wrapped -> fallback.apply(failed(Objects.requireNonNullElse(wrapped.getCause(), wrapped))))
                     .completeOnTimeout(fallback.apply(timeoutText), TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                     .join();
         } catch (RejectedExecutionException full) {

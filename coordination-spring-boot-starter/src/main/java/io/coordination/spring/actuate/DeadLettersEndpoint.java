@@ -31,7 +31,8 @@ public final class DeadLettersEndpoint {
 
     private static final Logger log = SanitizingLogger.named("io.coordination.causal");
 
-    private static final String NOT_DURABLE = "This instance has no durable topic, so it cannot read stored dead letters.";
+    private static final String NOT_DURABLE =
+            "This instance has no durable topic, so it cannot read stored dead letters.";
 
     private final KeptDeadLetters letters;
     private final ApplicationEventPublisher events;

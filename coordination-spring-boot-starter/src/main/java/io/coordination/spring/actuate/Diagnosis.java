@@ -99,7 +99,7 @@ public record Diagnosis(
                 .map(failure -> new Finding(
                         "store " + node.id(),
                         Status.DOWN,
-                        "The store does not answer " + node.id() + ".",
+                        "The store does not answer the calls of " + node.id() + ".",
                         "Check the server and the connection pool. Until the store answers, no lock is granted and held leases may expire.",
                         failure.toString()));
     }
@@ -166,12 +166,13 @@ public record Diagnosis(
     private Stream<Finding> differentPermits() {
         return Stream.ofNullable(permits)
                 .flatMap(limits -> limits.disagreements().stream())
-                .map(it -> new Finding(
-                        "permits " + it.name(),
-                        Status.UP,
-                        it.name() + " has " + it.ours() + " permits on " + node.id() + ", but " + it.theirs() + " on "
-                                + it.node() + ".",
-                        "The larger number applies. Give all instances the same number, unless an update is in progress."));
+                .map(
+                        it -> new Finding(
+                                "permits " + it.name(),
+                                Status.UP,
+                                it.name() + " has " + it.ours() + " permits on " + node.id() + ", but " + it.theirs()
+                                        + " on " + it.node() + ".",
+                                "The larger number applies. Give all instances the same number, unless an update is in progress."));
     }
 
     private Stream<Finding> missingLeaders() {

@@ -18,7 +18,7 @@ import org.slf4j.Logger;
 import org.springframework.context.ApplicationEventPublisher;
 
 /**
- * Runs operator actions on durable listeners. A caller waits for 8 s at maximum, and the action then continues in the background.
+ * Runs operator actions on durable listeners. A caller waits for 8 s at most, and the action then continues in the background.
  * Each change is logged and audited when it has ended. A failure of the database becomes the outcome. Safe for any thread.
  */
 public final class DurableActions {

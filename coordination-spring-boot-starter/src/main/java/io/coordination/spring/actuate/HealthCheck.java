@@ -135,7 +135,8 @@ final class HealthCheck {
             details.put("votersUp", peers.describeVotersUp());
             details.put("tokensRiseBy", peers.tokensRiseBy());
         }
-        List<String> unreachable = peers.unreachable().stream().map(Member::node).toList();
+        List<String> unreachable =
+                peers.unreachable().stream().map(Member::node).toList();
         if (!unreachable.isEmpty()) {
             details.put("unreachable", unreachable);
         }

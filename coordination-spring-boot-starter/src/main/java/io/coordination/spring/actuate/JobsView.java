@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reports scheduled jobs. A call blocks for 2 s at maximum, and then reports what this instance knows. Safe for any thread. */
+/** Reports scheduled jobs. A call blocks for 2 s at most, and then reports what this instance knows. Safe for any thread. */
 public final class JobsView {
 
     private static final Logger log = LoggerFactory.getLogger("io.coordination.job");

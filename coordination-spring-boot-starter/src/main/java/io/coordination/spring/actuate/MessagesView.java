@@ -1,9 +1,9 @@
 package io.coordination.spring.actuate;
 
-import io.coordination.causal.MessagesStatus.SubscriberProgress;
 import io.coordination.causal.CrossInstanceSynchronizer;
 import io.coordination.causal.MessagesStatus;
 import io.coordination.causal.MessagesStatus.MemberProgress;
+import io.coordination.causal.MessagesStatus.SubscriberProgress;
 import io.coordination.spring.actuate.MessagesReport.DeadLetterRow;
 import io.coordination.spring.actuate.MessagesReport.HeldBackRow;
 import io.coordination.spring.actuate.MessagesReport.MemberRow;
@@ -73,7 +73,9 @@ public final class MessagesView {
                 .map(MemberProgress::process)
                 .map(Object::toString)
                 .collect(Collectors.joining(", "));
-        return behind.isEmpty() ? "" : "; no longer waits for " + behind + ", which was unreachable or behind for too long";
+        return behind.isEmpty()
+                ? ""
+                : "; no longer waits for " + behind + ", which was unreachable or behind for too long";
     }
 
     static boolean isNamed(@Nullable String name, String subscriber, String topic) {

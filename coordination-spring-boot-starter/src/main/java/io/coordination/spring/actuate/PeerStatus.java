@@ -107,8 +107,9 @@ public final class PeerStatus {
                 .filter(member -> missing.contains(member.node()) && member.problem() != null)
                 .map(member -> " " + member.node() + ": " + member.problem())
                 .collect(Collectors.joining());
-        return node + " cannot acquire locks: " + quorum + " of " + voters.size() + " voters must agree, but it reaches only "
-                + votersUp() + ". Unreachable: " + String.join(", ", missing) + "." + reasons;
+        return node + " cannot acquire locks: " + quorum + " of " + voters.size()
+                + " voters must agree, but it reaches only " + votersUp() + ". Unreachable: "
+                + String.join(", ", missing) + "." + reasons;
     }
 
     /** {@return whether there are links to a majority of the voters; true if locks are in another store} */

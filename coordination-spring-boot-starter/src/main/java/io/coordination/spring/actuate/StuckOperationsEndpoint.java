@@ -18,7 +18,7 @@ import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.context.ApplicationEventPublisher;
 
 /**
- * Lets an operator list, retry and resolve the stuck durable operations of all instances. A caller waits for 8 s at maximum, and the action then
+ * Lets an operator list, retry and resolve the stuck durable operations of all instances. A caller waits for 8 s at most, and the action then
  * continues in the background. Each change is logged and published as an audit event of type {@value #RETRY_AUDIT_TYPE} or
  * {@value #RESOLVE_AUDIT_TYPE}. A failure of the database becomes the outcome. Safe for any thread.
  */

@@ -1,15 +1,9 @@
 package io.coordination.spring.autoconfigure;
 
-import io.coordination.election.InstanceCoordinator;
 import io.coordination.lock.DistributedLockManager;
-import io.coordination.lock.ThreadedLeaseStore;
 import io.coordination.spring.actuate.Boot3HealthIndicator;
 import io.coordination.spring.actuate.CoordinationHealthIndicator;
-import io.coordination.spring.actuate.CoordinationNode;
 import io.coordination.spring.actuate.Diagnosis;
-import io.coordination.spring.actuate.MessagesView;
-import io.coordination.spring.actuate.OperationsView;
-import io.coordination.spring.actuate.PeerStatus;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.RootBeanDefinition;
@@ -38,7 +32,8 @@ public final class CoordinationHealthAutoConfiguration {
     static final String BEAN = "coordinationHealthIndicator";
 
     private static Diagnosis diagnosis(BeanFactory beans) {
-        return Diagnosis.of(beans, beans.getBean(CoordinationProperties.class).page().slow());
+        return Diagnosis.of(
+                beans, beans.getBean(CoordinationProperties.class).page().slow());
     }
 
     @Configuration(proxyBeanMethods = false)

@@ -34,6 +34,7 @@ public final class DeadLettersEndpointAutoConfiguration {
                 events,
                 listeners == null
                         ? null
-                        : new DurableActions(listeners, events, properties.page().hideData()));
+                        : new DurableActions(
+                                listeners, events, properties.page().hideData()));
     }
 }

@@ -59,8 +59,8 @@ record Actions(
                 token.getBytes(StandardCharsets.UTF_8), action.token().getBytes(StandardCharsets.UTF_8))) {
             return "Refused: the request is not from the current page. Reload the page.";
         }
-        String entry = LogText.of(
-                user + " requested " + action.action() + " of " + action.target().replace(Action.SEPARATOR, " ") + ".");
+        String entry = LogText.of(user + " requested " + action.action() + " of "
+                + action.target().replace(Action.SEPARATOR, " ") + ".");
         log.warn("{}", entry);
         timeline.add(entry);
         Operator operator = new Operator(user);

@@ -143,7 +143,9 @@ public final class ActivitySampler implements SmartLifecycle {
 
     private static long queued(OperationCounts counts) {
         return counts.waiting()
-                + counts.queued().values().stream().mapToLong(Integer::longValue).sum();
+                + counts.queued().values().stream()
+                        .mapToLong(Integer::longValue)
+                        .sum();
     }
 
     /** Leaves out durable topics, as the stored backlog already includes their messages. */

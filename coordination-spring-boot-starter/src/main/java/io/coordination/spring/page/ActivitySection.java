@@ -65,7 +65,10 @@ final class ActivitySection {
         }
         Gauges now = activities.stream().map(Activity::now).reduce(Gauges.ZERO, Gauges::plus);
         return new Charts(
-                Activity.STEP.toMillis(), points, new Now(now.waiters(), now.queued(), now.totalBacklog()), withoutData);
+                Activity.STEP.toMillis(),
+                points,
+                new Now(now.waiters(), now.queued(), now.totalBacklog()),
+                withoutData);
     }
 
     private Point point(int age) {
@@ -86,8 +89,9 @@ final class ActivitySection {
 
     /** Includes the ongoing waits, or a lock whose holder hangs would be missing. */
     List<ContendedLock> contendedLocks(PageSettings settings) {
-        List<Contention> all =
-                Stream.concat(activities.stream().flatMap(it -> it.contended().stream()), ongoingWaits.stream()).toList();
+        List<Contention> all = Stream.concat(
+                        activities.stream().flatMap(it -> it.contended().stream()), ongoingWaits.stream())
+                .toList();
         return Contention.top(all, MAX_CONTENDED).stream()
                 .map(it -> new ContendedLock(
                         (it.name() + " " + (it.key() == null ? "(other keys)" : settings.shown(it.key()))).strip(),

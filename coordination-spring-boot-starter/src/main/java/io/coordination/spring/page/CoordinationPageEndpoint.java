@@ -1,21 +1,20 @@
 package io.coordination.spring.page;
 
-import io.coordination.spring.actuate.Diagnosis;
-import io.coordination.spring.actuate.LockHistory;
-import io.coordination.spring.actuate.DurableReport;
-import io.coordination.spring.actuate.DurableReport.ListenerRow;
-import java.util.stream.Collectors;
 import io.coordination.channel.Channel;
 import io.coordination.durable.DurableListeners;
 import io.coordination.job.ScheduledJobs;
 import io.coordination.journal.DurableOperations;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.runtime.SecureNonces;
+import io.coordination.spring.actuate.Diagnosis;
 import io.coordination.spring.actuate.DurableActions;
+import io.coordination.spring.actuate.DurableReport;
+import io.coordination.spring.actuate.DurableReport.ListenerRow;
 import io.coordination.spring.actuate.DurableView;
 import io.coordination.spring.actuate.JobsView;
 import io.coordination.spring.actuate.JournalReport;
 import io.coordination.spring.actuate.JournalView;
+import io.coordination.spring.actuate.LockHistory;
 import io.coordination.spring.actuate.Operator;
 import io.coordination.spring.actuate.RunJobEndpoint;
 import io.coordination.spring.actuate.StuckOperationsEndpoint;
@@ -30,6 +29,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
 import org.springframework.boot.actuate.autoconfigure.endpoint.PropertiesEndpointAccessResolver;
@@ -91,7 +91,8 @@ public final class CoordinationPageEndpoint {
         durable = listeners == null
                 ? null
                 : new DurableView(listeners, beans.getBean(TimeSource.class), settings.hideData());
-        DurableActions durableActions = listeners == null ? null : new DurableActions(listeners, beans, settings.hideData());
+        DurableActions durableActions =
+                listeners == null ? null : new DurableActions(listeners, beans, settings.hideData());
         DurableOperations operations =
                 beans.getBeanProvider(DurableOperations.class).getIfUnique();
         journal = operations == null
@@ -192,11 +193,13 @@ public final class CoordinationPageEndpoint {
         }
         Action requested = new Action(bounded(action), bounded(node), bounded(target), bounded(token));
         Request request = Request.forAction(requested, Operator.of(security).name());
-        Response response = instances.send(List.of(node), request, ACTION_TIMEOUT).get(node);
+        Response response =
+                instances.send(List.of(node), request, ACTION_TIMEOUT).get(node);
         return Map.of(
                 "outcome",
                 response == null
-                        ? node + " did not respond in time. It may still run the action, which then appears under Events."
+                        ? node
+                                + " did not respond in time. It may still run the action, which then appears under Events."
                         : String.valueOf(response.outcome()));
     }
 

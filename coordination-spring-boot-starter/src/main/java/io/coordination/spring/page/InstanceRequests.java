@@ -74,7 +74,10 @@ final class InstanceRequests {
             channel.receive(DESTINATION, this::received);
         }
         // Warms up Jackson, as the first view must also finish within a second
-        snapshotThreads.execute(() -> read(write(new Response(null, null, null)), Response.class));
+        snapshotThreads.execute(() -> {
+            read(write(Request.forJobs("")), Request.class);
+            read(write(new Response(null, null, null)), Response.class);
+        });
     }
 
     /** The node ids of the instances to query, this one included. */
@@ -176,7 +179,9 @@ final class InstanceRequests {
                 }
             });
         } catch (RejectedExecutionException full) {
-            log.debug("Too many page requests are queued, so one is dropped. The page shows an instance as not responding.", full);
+            log.debug(
+                    "Too many page requests are queued, so one is dropped. The page shows an instance as not responding.",
+                    full);
         }
     }
 

@@ -32,7 +32,9 @@ record JobGroup(List<Snapshot> snapshots, @Nullable JobsReport report) {
                         Collectors.toList()))
                 .values();
         Map<String, Request.Response> responses = instances.send(
-                groups.stream().map(snapshots -> snapshots.get(0).node()).toList(), Request.forJobs(withHistory), TIMEOUT);
+                groups.stream().map(snapshots -> snapshots.get(0).node()).toList(),
+                Request.forJobs(withHistory),
+                TIMEOUT);
         return groups.stream()
                 .map(snapshots -> {
                     Request.Response response = responses.get(snapshots.get(0).node());

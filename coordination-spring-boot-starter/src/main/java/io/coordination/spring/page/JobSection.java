@@ -59,8 +59,7 @@ final class JobSection {
     }
 
     private static Row row(List<Reported> all) {
-        JobRow job =
-                all.stream().min(Reported.MAX_RELEVANT_FIRST).orElseThrow().job();
+        JobRow job = all.stream().min(Reported.MAX_RELEVANT_FIRST).orElseThrow().job();
         List<Snapshot> owners =
                 all.stream().flatMap(each -> each.snapshots().stream()).toList();
         return new Row(

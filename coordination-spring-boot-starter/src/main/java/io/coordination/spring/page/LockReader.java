@@ -1,11 +1,11 @@
 package io.coordination.spring.page;
 
-import io.coordination.spring.actuate.LockHistory;
 import io.coordination.lock.Acquisition;
 import io.coordination.lock.DistributedLockManager;
 import io.coordination.lock.LockStatus;
 import io.coordination.lock.PermitStatus;
 import io.coordination.lock.Resource;
+import io.coordination.spring.actuate.LockHistory;
 import io.coordination.spring.page.Snapshot.Lock;
 import io.coordination.spring.page.Snapshot.Party;
 import io.coordination.spring.page.Snapshot.Permits;
@@ -64,7 +64,9 @@ record LockReader(
     }
 
     private boolean matches(Resource resource, String search) {
-        return search.isEmpty() ? !isInternal(resource.name()) : settings.shown(resource).contains(search);
+        return search.isEmpty()
+                ? !isInternal(resource.name())
+                : settings.shown(resource).contains(search);
     }
 
     /** Whether the starter takes the locks of this name for itself. Candidates wait for the lock of a leader all the time, which is no contention. */

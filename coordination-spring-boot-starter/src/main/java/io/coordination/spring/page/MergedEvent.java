@@ -34,6 +34,8 @@ record MergedEvent(SortedSet<String> nodes, long millis, String text) {
 
     /** A second report of the same instance is a second event. */
     private boolean matches(Event event) {
-        return event.millis() - millis <= MAX_MILLIS_APART && text.equals(event.text()) && !nodes.contains(event.node());
+        return event.millis() - millis <= MAX_MILLIS_APART
+                && text.equals(event.text())
+                && !nodes.contains(event.node());
     }
 }

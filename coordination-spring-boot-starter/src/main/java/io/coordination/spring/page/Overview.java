@@ -78,9 +78,12 @@ record Overview(
         Collection<Snapshot> all = snapshots.values();
         Set<String> known = new TreeSet<>(nodes);
         all(all, Snapshot::links).forEach(link -> known.add(link.node()));
-        List<Problem> unreachable = known.stream().flatMap(node -> unreachable(node, snapshots)).toList();
+        List<Problem> unreachable =
+                known.stream().flatMap(node -> unreachable(node, snapshots)).toList();
         Set<String> reported = unreachable.stream().map(Problem::id).collect(Collectors.toCollection(HashSet::new));
-        List<Event> events = all(all, Snapshot::timeline).sorted(Comparator.comparingLong(Event::millis)).toList();
+        List<Event> events = all(all, Snapshot::timeline)
+                .sorted(Comparator.comparingLong(Event::millis))
+                .toList();
         ActivitySection activity = new ActivitySection(all, self);
         return new Overview(
                 self,
@@ -135,17 +138,26 @@ record Overview(
     private static Instance instance(String node, @Nullable Snapshot snapshot) {
         return snapshot == null
                 ? new Instance(node, false, "", 0, 0, List.of(), null)
-                : new Instance(node, true, snapshot.version(), snapshot.held(), snapshot.waiting(), snapshot.links(), snapshot.recovered());
+                : new Instance(
+                        node,
+                        true,
+                        snapshot.version(),
+                        snapshot.held(),
+                        snapshot.waiting(),
+                        snapshot.links(),
+                        snapshot.recovered());
     }
 
     /** Joins what all instances report about one that is unreachable. It replaces their own findings, which have the same id. */
     private static Stream<Problem> unreachable(String node, Map<String, Snapshot> snapshots) {
         String id = Diagnosis.unreachableId(node);
         Map<String, String> reasons = new TreeMap<>();
-        snapshots.values()
+        snapshots
+                .values()
                 .forEach(from -> from.links().stream()
                         .filter(link -> link.node().equals(node) && !link.up())
-                        .forEach(link -> reasons.put(from.node(), Objects.toString(link.problem(), "It does not respond."))));
+                        .forEach(link ->
+                                reasons.put(from.node(), Objects.toString(link.problem(), "It does not respond."))));
         if (!reasons.isEmpty()) {
             Optional<Problem> finding = all(snapshots.values(), Snapshot::problems)
                     .filter(problem -> problem.id().equals(id))
@@ -156,7 +168,8 @@ record Overview(
                             + PageText.instances(reasons.keySet())
                             + (finding.isPresent() ? ", although it is registered." : "."),
                     finding.map(Problem::remedy)
-                            .orElse("Check that it is running, and check the network. If it has crashed, its locks become free when their leases expire."),
+                            .orElse(
+                                    "Check that it is running, and check the network. If it has crashed, its locks become free when their leases expire."),
                     reasons));
         }
         return snapshots.containsKey(node)

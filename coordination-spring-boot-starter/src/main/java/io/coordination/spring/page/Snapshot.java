@@ -163,7 +163,8 @@ record Snapshot(
             return of(
                     section + " " + node,
                     node + " cannot read " + subject + ".",
-                    "Check the " + source + ". Until it answers, the page shows the last values that " + node + " has read.",
+                    "Check the " + source + ". Until it answers, the page shows the last values that " + node
+                            + " has read.",
                     Map.of("Failure", failure, "Last read", Objects.toString(readAt, "never")));
         }
     }

@@ -1,7 +1,5 @@
 package io.coordination.spring.page;
 
-import io.coordination.spring.actuate.Diagnosis;
-import io.coordination.spring.actuate.LockTotals;
 import io.coordination.causal.DeadLetter;
 import io.coordination.causal.KeptDeadLetters;
 import io.coordination.channel.Channel;
@@ -16,6 +14,8 @@ import io.coordination.lock.PermitStatus;
 import io.coordination.lock.Resource;
 import io.coordination.operation.AtomicOperationExecutor;
 import io.coordination.operation.RollbackReport;
+import io.coordination.spring.actuate.Diagnosis;
+import io.coordination.spring.actuate.LockTotals;
 import io.coordination.spring.page.Snapshot.Action;
 import io.coordination.spring.page.Snapshot.Letter;
 import io.coordination.spring.page.Snapshot.Link;
@@ -122,11 +122,7 @@ record SnapshotReader(
                 .flatMap(channel -> channel.members().stream()
                         .filter(member -> !isNewInstance(member, channel) || unreachable.contains(member.node())))
                 .filter(member -> member.linked() == null || member.detour() != null)
-                .map(member -> new Link(
-                        member.node(),
-                        member.linked() != null,
-                        member.problem(),
-                        member.detour()))
+                .map(member -> new Link(member.node(), member.linked() != null, member.problem(), member.detour()))
                 .toList();
     }
 
@@ -136,7 +132,9 @@ record SnapshotReader(
     }
 
     private List<Snapshot.Leader> leaders() {
-        return each(InstanceCoordinator.class).flatMap(coordinator -> coordinator.groups().stream()).filter(group -> group.phase() == Phase.LEADER && group.leader() != null)
+        return each(InstanceCoordinator.class)
+                .flatMap(coordinator -> coordinator.groups().stream())
+                .filter(group -> group.phase() == Phase.LEADER && group.leader() != null)
                 .map(group -> new Snapshot.Leader(
                         node,
                         group.group(),
@@ -147,7 +145,8 @@ record SnapshotReader(
     }
 
     private Problem problem(Diagnosis.Finding finding) {
-        Map<String, String> details = finding.cause() == null ? Map.of() : Map.of("Cause", settings.shown(finding.cause()));
+        Map<String, String> details =
+                finding.cause() == null ? Map.of() : Map.of("Cause", settings.shown(finding.cause()));
         return Problem.of(finding.id(), finding.sentence(), finding.remedy(), details);
     }
 
@@ -178,7 +177,8 @@ record SnapshotReader(
                     return new Problem(
                             "letters " + node + last.subscriber(),
                             last.subscriber() + " on " + node + " has " + letters.size()
-                                    + (letters.size() == 1 ? " dead letter" : " dead letters") + " of " + last.topic() + ": "
+                                    + (letters.size() == 1 ? " dead letter" : " dead letters") + " of " + last.topic()
+                                    + ": "
                                     + settings.shown(last.cause()),
                             "Fix the cause, then redeliver the messages.",
                             details,
@@ -188,19 +188,18 @@ record SnapshotReader(
     }
 
     private Stream<Problem> rollbacks() {
-        return timeline.failedRollbacks.descendingMap().entrySet().stream()
-                .map(entry -> {
-                    String number = entry.getKey().toString();
-                    RollbackReport report = entry.getValue();
-                    Throwable failure = Objects.requireNonNull(report.failure());
-                    return new Problem(
-                            "rollback " + node + number,
-                            "The rollback of " + PageText.operation(report.name(), settings.shown(report.id())) + " failed on " + node + ": "
-                                    + settings.shown(failure),
-                            "Fix the cause. The work of the operation still has to be undone.",
-                            Map.of("Stack", String.join("\n", PageText.stack(failure.getStackTrace()))),
-                            report.again() == null ? null : Action.of(Action.UNDO_AGAIN, node, number, token),
-                            "Undo it by hand.");
-                });
+        return timeline.failedRollbacks.descendingMap().entrySet().stream().map(entry -> {
+            String number = entry.getKey().toString();
+            RollbackReport report = entry.getValue();
+            Throwable failure = Objects.requireNonNull(report.failure());
+            return new Problem(
+                    "rollback " + node + number,
+                    "The rollback of " + PageText.operation(report.name(), settings.shown(report.id())) + " failed on "
+                            + node + ": " + settings.shown(failure),
+                    "Fix the cause. The work of the operation still has to be undone.",
+                    Map.of("Stack", String.join("\n", PageText.stack(failure.getStackTrace()))),
+                    report.again() == null ? null : Action.of(Action.UNDO_AGAIN, node, number, token),
+                    "Undo it by hand.");
+        });
     }
 }

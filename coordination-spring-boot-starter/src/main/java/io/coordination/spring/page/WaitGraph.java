@@ -170,7 +170,8 @@ final class WaitGraph {
 
     private Problem slow(Lock lock) {
         Party holder = lock.holder();
-        String waiting = ". " + lock.waiting() + (lock.waiting() == 1 ? " caller is waiting." : " callers are waiting.");
+        String waiting =
+                ". " + lock.waiting() + (lock.waiting() == 1 ? " caller is waiting." : " callers are waiting.");
         if (holder == null) {
             return Problem.of(
                     id(lock),
@@ -193,7 +194,8 @@ final class WaitGraph {
     }
 
     private static String howToRelease(Party holder) {
-        return "To release it, restart " + holder.node() + ", or " + PageText.callEndpoint("lockrelease", holder.node());
+        return "To release it, restart " + holder.node() + ", or "
+                + PageText.callEndpoint("lockrelease", holder.node());
     }
 
     private Map<String, String> details(Lock lock) {

@@ -1,6 +1,5 @@
 package io.coordination.spring.actuate;
 
-import tools.jackson.databind.JsonNode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
@@ -26,6 +25,7 @@ import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.test.annotation.DirtiesContext;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** What an operator sees while each statement of the store fails. */
@@ -91,7 +91,9 @@ class FailingStoreTests {
         assertThat(problem.path("id").asString()).startsWith("store ");
         assertThat(coordinationHealthIndicator.health().getDetails().get("problems"))
                 .asString()
-                .contains(problem.path("sentence").asString(), problem.path("remedy").asString());
+                .contains(
+                        problem.path("sentence").asString(),
+                        problem.path("remedy").asString());
     }
 
     @Configuration(proxyBeanMethods = false)

@@ -64,8 +64,8 @@ class JobsViewTests {
         instance.setStoreAway(true);
         instance.time.advance(Duration.ofMinutes(3));
 
-        eventually(() -> assertThat(report(1).problem())
-                .isEqualTo("The store call failed: java.lang.IllegalStateException"));
+        eventually(() ->
+                assertThat(report(1).problem()).isEqualTo("The store call failed: java.lang.IllegalStateException"));
         JobRow job = report(1).jobs().get(0);
         assertThat(job.overdue()).isTrue();
         assertThat(job.history()).extracting(RunRow::outcome).containsExactly("succeeded");

@@ -62,7 +62,8 @@ class LockReleaseOverHttpTests {
 
         assertThat(answer.path("released").asBoolean()).isTrue();
         assertThat(answer.path("token").asString()).isEqualTo(hung.token().toString());
-        assertThat(answer.path("outcome").asString()).contains("keeps running", "rejected only where its fencing token is checked");
+        assertThat(answer.path("outcome").asString())
+                .contains("keeps running", "rejected only where its fencing token is checked");
         assertThat(hung.state()).isEqualTo(LeaseState.LOST);
         assertThatThrownBy(() -> write(hung)).isInstanceOf(StaleTokenException.class);
         try (Lease next = locks.acquire(SEAT, LockOptions.defaults().withWaitAtMost(Duration.ZERO))) {

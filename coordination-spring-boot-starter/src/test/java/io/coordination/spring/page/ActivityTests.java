@@ -31,8 +31,10 @@ class ActivityTests {
 
     @Test
     void instancesWithDifferentClocksAndAgesAreSummedFromNowBackwards() {
-        Activity old = activity(-77_000 * SECOND, 240, i -> new Counts(10L * i, 10_000L * i, 0), new Gauges(1, 2, 3, 40L));
-        Activity young = activity(5 * SECOND, 6, i -> new Counts(30L * i, 150_000L * i, i / 6), new Gauges(1, 0, 1, 39L));
+        Activity old =
+                activity(-77_000 * SECOND, 240, i -> new Counts(10L * i, 10_000L * i, 0), new Gauges(1, 2, 3, 40L));
+        Activity young =
+                activity(5 * SECOND, 6, i -> new Counts(30L * i, 150_000L * i, i / 6), new Gauges(1, 0, 1, 39L));
 
         List<Point> points = new ActivitySection(List.of(snapshot("young", young), snapshot("old", old)), "old")
                 .charts()
@@ -110,7 +112,8 @@ class ActivityTests {
         ActivitySection section = new ActivitySection(List.of(snapshot("a", activity), snapshot("b", activity)), "a");
 
         assertThat(section.contendedLocks(new PageSettings(false, true, Duration.ZERO)))
-                .containsExactly(new ContendedLock("report", 2, 0, 6, 3), new ContendedLock("seat (hidden)", 2, 0, 4, 2));
+                .containsExactly(
+                        new ContendedLock("report", 2, 0, 6, 3), new ContendedLock("seat (hidden)", 2, 0, 4, 2));
     }
 
     private void waitFor(Resource resource, int millis) {

@@ -110,11 +110,13 @@ final class BusyShop implements AutoCloseable {
                         .call(Resource.of("export", customer), LONG_WAIT.withPermits(2), lease -> end.join())));
     }
 
-    /** One operation runs until the end, and two are queued behind it. */
+    /** One operation runs until the end, and two are queued behind it. Any later operation of the first instance waits too. */
     void queueOperations(String key) {
         for (int i = 0; i < 3; i++) {
             Object unused = web(1).getBean(AtomicOperationExecutor.class)
-                    .submit(Operation.of("import", context -> end.join()).withKey(key).withTimeout(null));
+                    .submit(Operation.of("import", context -> end.join())
+                            .withKey(key)
+                            .withTimeout(null));
         }
     }
 

@@ -57,8 +57,8 @@ class DashboardTests {
         assertThatExceptionOfType(LockNotAcquiredException.class)
                 .isThrownBy(() -> shop.locks(2).acquire(Resource.of("order", LONG_KEY), shortWait));
         shop.exhaustPermits(LONG_KEY);
-        shop.queueOperations(LONG_KEY);
         shop.failAtTheBank(LONG_KEY);
+        shop.queueOperations(LONG_KEY);
         shop.web(1).getBean(CrossInstanceSynchronizer.class).publish("invoices", LONG_KEY);
     }
 
@@ -97,8 +97,9 @@ class DashboardTests {
         page.screen(width, 800, "light");
         page.script("document.querySelectorAll('details').forEach((each) => { each.open = true; })");
 
-        assertThat(page.findAll("main table")).hasSize(11).allSatisfy(table -> assertThat(table.getAriaRole())
-                .isEqualTo("table"));
+        assertThat(page.findAll("main table"))
+                .hasSize(11)
+                .allSatisfy(table -> assertThat(table.getAriaRole()).isEqualTo("table"));
         assertThat(page.script(CUT_OFF)).isEqualTo(List.of());
     }
 
@@ -120,7 +121,8 @@ class DashboardTests {
 
     @Test
     void theNavigationLeadsToEachSection() {
-        assertThat(page.text("navigation")).matches("Overview Problems ?\\d+ Locks Jobs Operations Messages Instances Events");
+        assertThat(page.text("navigation"))
+                .matches("Overview Problems ?\\d+ Locks Jobs Operations Messages Instances Events");
 
         page.find("a[href='#messages-section']").sendKeys(Keys.ENTER);
         assertThat(page.script("return document.querySelector(':target h2').textContent"))
@@ -129,7 +131,8 @@ class DashboardTests {
 
     @Test
     void anEventOfAllInstancesIsShownOnce() {
-        page.awaitText("events", "bookkeeper failed to handle a message of invoices[^.]*\\. [\\d.]+ m?s ago all instances");
+        page.awaitText(
+                "events", "bookkeeper failed to handle a message of invoices[^.]*\\. [\\d.]+ m?s ago all instances");
 
         assertThat(page.text("events")).containsOnlyOnce("bookkeeper");
     }

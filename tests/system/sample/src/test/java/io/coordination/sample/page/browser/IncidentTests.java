@@ -132,7 +132,8 @@ class IncidentTests {
     void aHangingHolderIsShownAndReleased() throws Exception {
         charge("web-1", "7", CompletableFuture.completedFuture(null)).get();
         List<Future<?>> waiters = hang("7");
-        page.awaitText("problems", "order 7 has been held by web-2 for \\d+ s, in Payments.charge. 3 callers are waiting");
+        page.awaitText(
+                "problems", "order 7 has been held by web-2 for \\d+ s, in Payments.charge. 3 callers are waiting");
         page.awaitText("verdict", "1 problem");
         page.find("#problems summary").sendKeys(Keys.ENTER);
         page.awaitText(
@@ -158,8 +159,7 @@ class IncidentTests {
         page.screen(390, 844, "dark");
         page.awaitText("problems", "Deadlock: .*web-2 holds account 2 and waits for account 3");
         page.awaitText("verdict", "1 problem");
-        assertThat(page.script("return document.documentElement.scrollWidth"))
-                .isEqualTo(390L);
+        assertThat(page.script("return document.documentElement.scrollWidth")).isEqualTo(390L);
         page.script("document.getElementById('problems-section').scrollIntoView()");
         page.picture("page-deadlock");
         page.act("problems");
@@ -197,7 +197,8 @@ class IncidentTests {
             try (ConfigurableApplicationContext worker = startWithRefunds("worker", Shop.class, Shop.Refunds.class)) {
                 Payments.BANK_IS_DOWN.set(true);
                 worker.getBean(CrossInstanceSynchronizer.class).publish("refunds", "<img src=x>");
-                page.awaitText("problems", "cashier has 1 stored dead letter of refunds: .*The bank refuses <img src=x>");
+                page.awaitText(
+                        "problems", "cashier has 1 stored dead letter of refunds: .*The bank refuses <img src=x>");
                 messages.publish("refunds", "2");
                 page.awaitText("durableListeners", "cashier refunds once per application worker 0 2");
                 assertThat(page.findAll("img")).isEmpty();
