@@ -68,7 +68,7 @@ const count = (value, noun) => `${number(value)} ${noun}${value === 1 ? '' : 's'
 function time(millis) {
   if (millis < 1000) return `${number(millis)} ms`;
   const seconds = millis / 1000;
-  if (seconds < 120) return `${number(seconds)} s`;
+  if (seconds < 120) return `${seconds < 10 ? number(seconds) : Math.floor(seconds)} s`;
   return seconds < 7200 ? `${Math.floor(seconds / 60)} min` : `${Math.floor(seconds / 3600)} h`;
 }
 

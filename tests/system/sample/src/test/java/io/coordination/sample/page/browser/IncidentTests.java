@@ -214,7 +214,7 @@ class IncidentTests {
             page.awaitText("problems", "No running instance has the listener cashier of refunds; 1 message is waiting");
             page.act("durableListeners");
             page.awaitText("outcome", "The listener is retired");
-            page.awaitText("navigation", "^(?!.*Messages)");
+            page.awaitText("durableListeners", "^(?!.*cashier)");
             page.leave();
         }
     }
