@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Retains the most recent dead letters of this process in memory, and redelivers them to their subscribers. It also
  * provides access to the dead letters of durable topics, which are stored in the database.
  *
- * <p>Thread-safe. {@link #giveAgain} blocks like {@link CrossInstanceSynchronizer#publish}. With durable topics, that
+ * <p>Thread-safe. {@link #redeliver} blocks like {@link CrossInstanceSynchronizer#publish}. With durable topics, that
  * method and {@link #letters} query the database.
  */
 public final class KeptDeadLetters {
@@ -40,10 +40,10 @@ public final class KeptDeadLetters {
         List<DeadLetter> letters();
 
         /**
-         * {@return the same as {@link KeptDeadLetters#giveAgain}, or {@code null} if the letter is not from this store}
+         * {@return the same as {@link KeptDeadLetters#redeliver}, or {@code null} if the letter is not from this store}
          */
         @Nullable
-        CompletionStage<MessageId> giveAgain(DeadLetter letter);
+        CompletionStage<MessageId> redeliver(DeadLetter letter);
     }
 
     /** Creates a buffer that retains at most the given number of letters. Pass it to a {@link SynchronizerBuilder}. */
@@ -83,11 +83,16 @@ public final class KeptDeadLetters {
      * @throws MessageRefusedException if there is currently no capacity for the message
      * @throws IllegalStateException if this process does not have the subscriber
      */
-    public CompletionStage<MessageId> giveAgain(DeadLetter letter) {
+    public CompletionStage<MessageId> redeliver(DeadLetter letter) {
         Stored source = stored;
         CompletionStage<MessageId> redelivered =
-                source == null || inMemory().contains(letter) ? null : source.giveAgain(letter);
+                source == null || inMemory().contains(letter) ? null : source.redeliver(letter);
         return redelivered != null ? redelivered : republish(letter);
+    }
+
+    /** An alias for {@link #redeliver}. */
+    public CompletionStage<MessageId> giveAgain(DeadLetter letter) {
+        return redeliver(letter);
     }
 
     private CompletionStage<MessageId> republish(DeadLetter letter) {

@@ -184,7 +184,7 @@ final class Backlogs implements DurableListeners, KeptDeadLetters.Stored {
     }
 
     @Override
-    public @Nullable CompletionStage<MessageId> giveAgain(DeadLetter letter) {
+    public @Nullable CompletionStage<MessageId> redeliver(DeadLetter letter) {
         // A listener that runs on each instance may have failed on several instances
         Stream<StoredDeadLetter> stored =
                 find(new Filter(null, letter.subscriber(), letter.id()), MAX_DEAD_LETTERS).stream()

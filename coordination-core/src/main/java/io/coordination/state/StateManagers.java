@@ -29,7 +29,7 @@ public final class StateManagers implements AutoCloseable {
                 scheduler,
                 from.workers,
                 new Observers<>(from.observers),
-                from.mostWaiting,
+                from.maximumWaiting,
                 from.waitAtMost,
                 from.history,
                 from.transactions,
@@ -84,7 +84,7 @@ public final class StateManagers implements AutoCloseable {
         private @Nullable Scheduler scheduler;
         private Executor workers = Workers.onDemand("coordination-state");
         private final List<StateObserver> observers = new ArrayList<>(List.of(new StateLog()));
-        private int mostWaiting = 1_024;
+        private int maximumWaiting = 1_024;
         private Duration waitAtMost = Duration.ofSeconds(30);
         private int history = 100;
         private Transactions transactions = Transactions.NONE;
@@ -118,12 +118,17 @@ public final class StateManagers implements AutoCloseable {
          * Sets the maximum number of requests that may wait for one entity. Further requests are rejected. The default
          * is 1,024.
          */
-        public Builder mostWaiting(int value) {
+        public Builder maximumWaiting(int value) {
             if (value < 0) {
-                throw new IllegalArgumentException("mostWaiting must not be negative, but was " + value + ".");
+                throw new IllegalArgumentException("maximumWaiting must not be negative, but was " + value + ".");
             }
-            mostWaiting = value;
+            maximumWaiting = value;
             return this;
+        }
+
+        /** An alias for {@link #maximumWaiting}. */
+        public Builder mostWaiting(int value) {
+            return maximumWaiting(value);
         }
 
         /** Sets how long a request waits for its turn before it is rejected. The default is 30 s. */

@@ -157,7 +157,7 @@ class DurableTopicsTests {
         assertThat(kept.letters())
                 .singleElement()
                 .satisfies(letter -> assertThat(letter.cause()).hasMessageContaining("The mail server"));
-        kept.giveAgain(kept.letters().get(0)).toCompletableFuture().join();
+        kept.redeliver(kept.letters().get(0)).toCompletableFuture().join();
 
         shop.awaitEmptyTables();
         assertThat(mailed).containsExactly("order");

@@ -119,7 +119,7 @@ public final class DeadLettersEndpoint {
         String outcome = "The dead letters are being redelivered.";
         try {
             for (DeadLetter letter : wanted) {
-                Object unused = letters.giveAgain(letter);
+                Object unused = letters.redeliver(letter);
                 given++;
             }
         } catch (MessageRefusedException | IllegalStateException refused) {

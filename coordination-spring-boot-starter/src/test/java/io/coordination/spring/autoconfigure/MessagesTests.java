@@ -125,7 +125,7 @@ class MessagesTests {
         instances
                 .instance("box-b")
                 .getBean(KeptDeadLetters.class)
-                .giveAgain(board("box-b").letters.get(0))
+                .redeliver(board("box-b").letters.get(0))
                 .toCompletableFuture()
                 .get(120, TimeUnit.SECONDS);
 

@@ -216,7 +216,7 @@ class OperationMetersTests {
     void secondRegistryIsRejected() {
         assertThatThrownBy(() -> meters.bindTo(new SimpleMeterRegistry()))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessageContaining("meters of operations")
+                .hasMessageContaining("operation meters")
                 .hasMessageContaining("composite");
     }
 

@@ -69,7 +69,7 @@ class CompetitionTests {
     }
 
     @Test
-    void aSeatThatAnotherInstanceSellsIsNotSold(OtherInstance other) {
+    void seatIsNotSoldWhileAnotherInstanceHoldsIt(OtherInstance other) {
         other.holds("seat", seat);
 
         assertThat(buy()).hasStatus(HttpStatus.CONFLICT);

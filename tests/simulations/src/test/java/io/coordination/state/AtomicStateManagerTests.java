@@ -34,7 +34,7 @@ class AtomicStateManagerTests {
             .scheduler(time)
             .workers(threads)
             .history(5)
-            .mostWaiting(1)
+            .maximumWaiting(1)
             .observer(new StateObserver() {
                 @Override
                 public void notUndone(
