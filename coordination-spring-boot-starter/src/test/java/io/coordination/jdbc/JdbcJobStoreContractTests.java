@@ -82,7 +82,7 @@ class JdbcJobStoreContractTests extends JobStoreContract {
     void changeSurvivesRollbackOfCallersTransaction() {
         List<String> job = List.of(UUID.randomUUID().toString());
         JobStore store = store();
-        TransactionScenario.IN_ONE_THAT_IS_ROLLED_BACK.call(
+        TransactionScenario.IN_ROLLED_BACK_TRANSACTION.call(
                 () -> store.replace(List.of(new Change(job.get(0), 0, new Row(1, "state"), ""))), pool, pool);
         assertThat(store.read(job).rows()).hasSize(1);
     }

@@ -12,19 +12,19 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /** The transactional contexts from which an application may call the starter. */
 enum TransactionScenario {
-    WITHOUT_A_TRANSACTION {
+    NO_TRANSACTION {
         @Override
         void call(Runnable work, DataSource dataSource, DataSource unrelated) {
             work.run();
         }
     },
-    IN_A_TRANSACTION {
+    IN_TRANSACTION {
         @Override
         void call(Runnable work, DataSource dataSource, DataSource unrelated) {
             transaction(dataSource).executeWithoutResult(status -> work.run());
         }
     },
-    IN_ONE_THAT_IS_ROLLED_BACK {
+    IN_ROLLED_BACK_TRANSACTION {
         @Override
         void call(Runnable work, DataSource dataSource, DataSource unrelated) {
             transaction(dataSource).executeWithoutResult(status -> {
@@ -33,7 +33,7 @@ enum TransactionScenario {
             });
         }
     },
-    IN_A_SAVEPOINT_THAT_IS_ROLLED_BACK {
+    IN_ROLLED_BACK_SAVEPOINT {
         @Override
         void call(Runnable work, DataSource dataSource, DataSource unrelated) {
             transaction(dataSource).executeWithoutResult(status -> {
@@ -43,7 +43,7 @@ enum TransactionScenario {
             });
         }
     },
-    IN_A_NEW_ONE_WITHIN_THAT {
+    IN_REQUIRES_NEW {
         @Override
         void call(Runnable work, DataSource dataSource, DataSource unrelated) {
             TransactionTemplate inner = transaction(dataSource);
@@ -54,13 +54,13 @@ enum TransactionScenario {
             });
         }
     },
-    IN_ONE_OF_ANOTHER_DATA_SOURCE {
+    IN_OTHER_DATA_SOURCE {
         @Override
         void call(Runnable work, DataSource dataSource, DataSource unrelated) {
             transaction(unrelated).executeWithoutResult(status -> work.run());
         }
     },
-    IN_A_READ_ONLY_ONE {
+    IN_READ_ONLY_TRANSACTION {
         @Override
         void call(Runnable work, DataSource dataSource, DataSource unrelated) {
             TransactionTemplate readOnly = transaction(dataSource);
@@ -68,7 +68,7 @@ enum TransactionScenario {
             readOnly.executeWithoutResult(status -> work.run());
         }
     },
-    AFTER_A_FAILED_STATEMENT {
+    AFTER_FAILED_STATEMENT {
         @Override
         void call(Runnable work, DataSource dataSource, DataSource unrelated) {
             transaction(dataSource).executeWithoutResult(status -> {
@@ -77,7 +77,7 @@ enum TransactionScenario {
             });
         }
     },
-    AFTER_ITS_COMMIT {
+    AFTER_COMMIT {
         @Override
         void call(Runnable work, DataSource dataSource, DataSource unrelated) {
             runWithSynchronization(dataSource, new TransactionSynchronization() {
@@ -88,7 +88,7 @@ enum TransactionScenario {
             });
         }
     },
-    AFTER_ITS_COMPLETION {
+    AFTER_COMPLETION {
         @Override
         void call(Runnable work, DataSource dataSource, DataSource unrelated) {
             runWithSynchronization(dataSource, new TransactionSynchronization() {
@@ -99,7 +99,7 @@ enum TransactionScenario {
             });
         }
     },
-    IN_A_METHOD_THAT_JOINS_IT_THERE {
+    JOINED_AFTER_COMMIT {
         @Override
         void call(Runnable work, DataSource dataSource, DataSource unrelated) {
             runWithSynchronization(dataSource, new TransactionSynchronization() {

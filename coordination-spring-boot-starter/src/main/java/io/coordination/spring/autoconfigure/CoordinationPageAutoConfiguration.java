@@ -58,7 +58,7 @@ public final class CoordinationPageAutoConfiguration {
 
     @Bean
     @ConditionalOnJson({JsonLibrary.JACKSON_3, JsonLibrary.JACKSON_2})
-    ActivitySampler coordinationActivitySampler(ActivityCounters counters, BeanFactory beans, OwnProcess own) {
+    ActivitySampler coordinationActivitySampler(ActivityCounters counters, BeanFactory beans, LocalInstance own) {
         return new ActivitySampler(counters, beans, own.time(), own.scheduler());
     }
 

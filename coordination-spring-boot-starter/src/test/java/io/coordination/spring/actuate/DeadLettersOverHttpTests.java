@@ -56,17 +56,17 @@ class DeadLettersOverHttpTests {
         assertThat(meters.get("coordination.messages.dead.letters.kept").gauge().value())
                 .isEqualTo(2);
 
-        assertThat(giveAgain("""
+        assertThat(redeliver("""
                 {"subscriber": "books"}""").path("given").asInt()).isEqualTo(2);
         await("they fail again").until(() -> letters.letters().size() == 2);
 
         application.isOpen = true;
         String id = letters.letters().get(1).id().toString();
         assertThat(id).isNotEqualTo(second.toString());
-        assertThat(giveAgain("""
+        assertThat(redeliver("""
                 {"subscriber": "books", "message": "%s"}""".formatted(id)).path("given").asInt()).isEqualTo(1);
         await().until(() -> application.booked.equals(List.of("A-2")));
-        assertThat(giveAgain("""
+        assertThat(redeliver("""
                 {"subscriber": "books"}""").path("given").asInt()).isEqualTo(1);
         await().until(() -> application.booked.equals(List.of("A-2", "A-1")));
 
@@ -75,11 +75,11 @@ class DeadLettersOverHttpTests {
         assertThat(application.audited)
                 .hasSize(3)
                 .allSatisfy(event -> assertThat(event.getType()).isEqualTo(DeadLettersEndpoint.AUDIT_TYPE));
-        assertThat(giveAgain("""
+        assertThat(redeliver("""
                 {"subscriber": "books"}""").path("outcome").asString()).contains("has no such dead letter");
     }
 
-    private JsonNode giveAgain(String what) throws Exception {
+    private JsonNode redeliver(String what) throws Exception {
         return EndpointRequest.post(port, "deadletters", what);
     }
 

@@ -1,6 +1,6 @@
 package io.coordination.spring.page;
 
-import static io.coordination.jdbc.CopiesOnAStore.eventually;
+import static io.coordination.jdbc.StoreBackedInstances.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coordination.lock.Resource;
