@@ -61,17 +61,17 @@ class CallersTransactionTests {
      */
     private static final String EXPECTED = """
                                                 guard    inbox    state    notify   acquire  renew    release  shutout  sweep    charge   refund   action   undo
-            without a transaction               refused  kept     kept     kept     kept     kept     kept     kept     kept     kept     kept     kept     kept
-            in a transaction                    kept     kept     kept     kept     kept     kept     kept     kept     kept     kept     kept     kept     kept
-            in one that is rolled back          undone   undone   undone   undone   kept     kept     kept     kept     kept     undone   kept     undone   kept
-            in a savepoint that is rolled back  undone   undone   undone   undone   kept     kept     kept     kept     kept     undone   kept     undone   kept
-            in a new one within that            kept     kept     kept     kept     kept     kept     kept     kept     kept     kept     kept     kept     kept
-            in one of another data source       refused  kept     kept     kept     kept     kept     kept     kept     kept     kept     kept     kept     kept
-            in a read only one                  either   either   either   either   kept     kept     kept     kept     kept     kept     kept     either   kept
-            after a failed statement            either   either   either   either   kept     kept     kept     kept     kept     kept     kept     either   either
-            after its commit                    refused  kept     kept     kept     kept     kept     kept     kept     kept     kept     kept     kept     kept
-            after its completion                refused  kept     kept     kept     kept     kept     kept     kept     kept     kept     kept     kept     kept
-            in a method that joins it there     refused  kept     kept     kept     kept     kept     kept     kept     kept     kept     kept     kept     kept
+            no transaction                      refused  kept     kept     kept     kept     kept     kept     kept     kept     kept     kept     kept     kept
+            in transaction                      kept     kept     kept     kept     kept     kept     kept     kept     kept     kept     kept     kept     kept
+            in rolled back transaction          undone   undone   undone   undone   kept     kept     kept     kept     kept     undone   kept     undone   kept
+            in rolled back savepoint            undone   undone   undone   undone   kept     kept     kept     kept     kept     undone   kept     undone   kept
+            in requires new                     kept     kept     kept     kept     kept     kept     kept     kept     kept     kept     kept     kept     kept
+            in other data source                refused  kept     kept     kept     kept     kept     kept     kept     kept     kept     kept     kept     kept
+            in read only transaction            either   either   either   either   kept     kept     kept     kept     kept     kept     kept     either   kept
+            after failed statement              either   either   either   either   kept     kept     kept     kept     kept     kept     kept     either   either
+            after commit                        refused  kept     kept     kept     kept     kept     kept     kept     kept     kept     kept     kept     kept
+            after completion                    refused  kept     kept     kept     kept     kept     kept     kept     kept     kept     kept     kept     kept
+            joined after completion             refused  kept     kept     kept     kept     kept     kept     kept     kept     kept     kept     kept     kept
             """;
 
     static final StateDefinition<String, String> ORDER = StateDefinition.<String, String>named("order")
@@ -168,7 +168,7 @@ class CallersTransactionTests {
         // Spring only logs exceptions thrown after a transaction completes, so verify that every check ran
         assertThat(checked).containsExactly(TransactionScenario.values());
         assertThat(notHeld)
-                .containsExactly(TransactionScenario.WITHOUT_A_TRANSACTION, TransactionScenario.AFTER_ITS_COMPLETION);
+                .containsExactly(TransactionScenario.NO_TRANSACTION, TransactionScenario.AFTER_COMPLETION);
     }
 
     private void execute(Operation<Boolean> operation) {

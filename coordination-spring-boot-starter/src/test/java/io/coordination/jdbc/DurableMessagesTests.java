@@ -143,7 +143,7 @@ class DurableMessagesTests {
             return "refused";
         } catch (DataAccessException aborted) {
             // As on PostgreSQL after a failed statement
-            assertThat(place).isEqualTo(TransactionScenario.AFTER_A_FAILED_STATEMENT);
+            assertThat(place).isEqualTo(TransactionScenario.AFTER_FAILED_STATEMENT);
             return "refused";
         }
         try {

@@ -99,7 +99,7 @@ enum TransactionScenario {
             });
         }
     },
-    JOINED_AFTER_COMMIT {
+    JOINED_AFTER_COMPLETION {
         @Override
         void call(Runnable work, DataSource dataSource, DataSource unrelated) {
             runWithSynchronization(dataSource, new TransactionSynchronization() {
