@@ -68,17 +68,17 @@ class DurableMessagesTests {
 
     /** "either" means that the outcome depends on whether the database rejects statements at that point. */
     private static final String EXPECTED = """
-            without a transaction               sent
-            in a transaction                    sent
-            in one that is rolled back          never
-            in a savepoint that is rolled back  never
-            in a new one within that            sent
-            in one of another data source       refused
-            in a read only one                  refused
-            after a failed statement            either
-            after its commit                    sent
-            after its completion                sent
-            in a method that joins it there     sent
+            no transaction                      sent
+            in transaction                      sent
+            in rolled back transaction          never
+            in rolled back savepoint            never
+            in requires new                     sent
+            in other data source                refused
+            in read only transaction            refused
+            after failed statement              either
+            after commit                        sent
+            after completion                    sent
+            joined after completion             sent
             """;
 
     private static final PublishOptions UNTIL_HANDLED =

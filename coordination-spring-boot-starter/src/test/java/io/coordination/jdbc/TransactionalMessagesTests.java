@@ -40,17 +40,17 @@ class TransactionalMessagesTests {
     private static final String TOPIC = "sales";
 
     private static final String EXPECTED = """
-            without a transaction               immediately
-            in a transaction                    after the transaction
-            in one that is rolled back          never
-            in a savepoint that is rolled back  never
-            in a new one within that            after the transaction
-            in one of another data source       after the transaction
-            in a read only one                  after the transaction
-            after a failed statement            after the transaction
-            after its commit                    after the transaction
-            after its completion                immediately
-            in a method that joins it there     after the transaction
+            no transaction                      immediately
+            in transaction                      after the transaction
+            in rolled back transaction          never
+            in rolled back savepoint            never
+            in requires new                     after the transaction
+            in other data source                after the transaction
+            in read only transaction            after the transaction
+            after failed statement              after the transaction
+            after commit                        after the transaction
+            after completion                    immediately
+            joined after completion             after the transaction
             """;
 
     private final DataSource data = RealDatabase.H2.dataSource();
